@@ -141,7 +141,7 @@ class MapHandle<T, Sent> extends Handle implements LiveMap<T, Sent> {
       throw new TypeError('revision must be an integer, and ttl a positive integer')
     }
     const options = {
-      x_retained_stored: stored || undefined,
+      x_retained_stored: stored,
       x_retained_remove: !args || undefined,
       x_retained_revision: revision,
       _retained_ttl: seconds,

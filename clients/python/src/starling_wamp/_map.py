@@ -104,7 +104,7 @@ class LiveMap(Mapping[str, T]):
         blanked = '.'.join('' if parts.get(index) == '' else part for index, part in enumerate(topic.split('.')))
         if not (topic.startswith(pattern) if self._replica.match == 'prefix' else blanked == pattern):
             raise ValueError(f'{topic} is not a topic of the map {pattern}')
-        options = _calls.given(x_retained_revision=revision, x_retained_stored=stored or None, **more)
+        options = _calls.given(x_retained_revision=revision, x_retained_stored=stored, **more)
         await _calls.publish(self._runtime, Topic(topic, retain=True, exclude_me=False, options=options), args, {})
 
     def _on_change(self, topic: str | None) -> None:

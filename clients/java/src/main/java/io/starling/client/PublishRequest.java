@@ -77,7 +77,7 @@ public record PublishRequest(
     return with(options.withRetain(true));
   }
 
-  /** Retains the event, and sets whether its acknowledgement waits for the disks of two nodes. */
+  /** Retains the event, and makes its acknowledgement wait for two nodes' disks, or for none. */
   public PublishRequest withStored(boolean isStored) {
     return retaining(RetainedState.STORED, isStored);
   }

@@ -37,7 +37,8 @@ class EvictedTombstonesTest extends AlarmScenarios {
       client.publish(retain("old." + i).withAttributes(Map.of("x_retained_remove", true))).join();
     }
     for (int i = 0; i < 500; i++) {
-      client.publish(retain("new." + i).withArgs("x".repeat(32 << 10))).join();
+      PublishRequest large = retain("new." + i).withArgs("x".repeat(32 << 10));
+      client.publish(large).exceptionally(_ -> null).join(); // The last ones find no room.
     }
     fleet.awaitAlarm(ALARM);
     restart(survivor);

@@ -15,7 +15,6 @@ import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
 import io.starling.store.log.JournalReader;
 import io.starling.store.log.JournalSettings;
-import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,9 +63,7 @@ final class RetainedFile {
   private static final long[] KNOWS_NOTHING = {};
 
   private static final Failure NOT_WRITTEN =
-      new Failure(
-          WampUris.UNAVAILABLE,
-          "the message was delivered, but retained messages cannot be written to disk");
+      Failure.unstored("the event was delivered, but retained events cannot be written to disk");
 
   private final Path folder;
   private final Uri realm;

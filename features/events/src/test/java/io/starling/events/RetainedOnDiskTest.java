@@ -394,7 +394,7 @@ class RetainedOnDiskTest {
   void waiterLearnsThatTheDiskFails() throws IOException {
     Path obstacle = Files.createFile(new HistoryFolders(folder).retained(REALM).getParent());
     put(1, "a");
-    assertThat(awaitStored().error()).isEqualTo(WampUris.UNAVAILABLE);
+    assertThat(awaitStored().error()).isEqualTo(WampUris.DEFERRED);
 
     Files.delete(obstacle);
     assertThat(awaitStored()).isNull();

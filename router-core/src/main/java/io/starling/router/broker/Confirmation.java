@@ -21,10 +21,14 @@ final class Confirmation {
   private final Peer publisher;
   private final long request;
   private final long publication;
+  private final AnswerOrder order;
   private final Runnable beforeSuccess;
 
   /** How many have not confirmed the event; the publication itself is one until {@link #end}. */
   private int missing = 1;
+
+  /** How many of these hold the session's later answers too. */
+  private int missingInOrder;
 
   private @Nullable Failure failure;
 
@@ -33,7 +37,9 @@ final class Confirmation {
    *
    * @param beforeSuccess runs before PUBLISHED is sent, when the event is safe
    */
-  Confirmation(Peer publisher, long request, long publication, Runnable beforeSuccess) {
+  Confirmation(
+      Peer publisher, long request, long publication, AnswerOrder order, Runnable beforeSuccess) {
+    this.order = order;
     this.beforeSuccess = beforeSuccess;
     this.publisher = publisher;
     this.request = request;
@@ -59,6 +65,25 @@ final class Confirmation {
     }
   }
 
+  /**
+   * Waits briefly, and keeps the session's later answers from overtaking this one.
+   *
+   * @return what to call on the publisher's loop, after {@link #end}
+   */
+  Consumer<@Nullable Failure> awaitInOrder() {
+    await(1);
+    missingInOrder++;
+    return late -> {
+      missingInOrder--;
+      confirmed(late);
+      order.advance(publisher);
+    };
+  }
+
+  boolean holdsLaterOnes() {
+    return missingInOrder > 0;
+  }
+
   /** Makes the answer an error. */
   void fail(Failure reason) {
     await(1);
@@ -67,6 +92,13 @@ final class Confirmation {
 
   /** Answers, unless somebody has yet to confirm the event. */
   void end() {
+    if (!order.holds(publisher, this)) {
+      takeTurn();
+    }
+  }
+
+  /** No earlier answer holds this one any more. */
+  void takeTurn() {
     confirmed(null);
   }
 

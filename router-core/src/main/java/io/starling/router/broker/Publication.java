@@ -62,6 +62,21 @@ record Publication(
         id, topic, publisher, excludePublisher, receivers, told, retained, intake, true, payload);
   }
 
+  /** Returns the publication with another id, or another retention. */
+  Publication with(long otherId, @Nullable Retained how) {
+    return new Publication(
+        otherId,
+        topic,
+        publisher,
+        excludePublisher,
+        receivers,
+        told,
+        how,
+        intake,
+        isDurableExclusion,
+        payload);
+  }
+
   /**
    * Returns a publication of another node; its publisher has no subscription here.
    *
@@ -131,7 +146,7 @@ record Publication(
 
   /** Returns the same to be remembered. */
   KeptEvent kept() {
-    long notTo = retained == null ? excludedPublisher() : retained.publisher();
+    long notTo = excludedPublisher();
     return new KeptEvent(
             id,
             topic,

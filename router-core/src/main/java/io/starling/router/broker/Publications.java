@@ -41,7 +41,6 @@ import io.starling.wamp.uri.TopicFilters;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -68,6 +67,7 @@ final class Publications implements MetaEvents {
   private final Deliveries deliveries;
   private final SlowedPublishers slowed;
   private final RetainedWrites writes;
+  private final AnswerOrder answers = new AnswerOrder();
 
   /** Makes the publications of a realm on a loop. */
   Publications(
@@ -147,6 +147,7 @@ final class Publications implements MetaEvents {
                 publisher,
                 request.request(),
                 id,
+                answers,
                 () -> {
                   if (name != null) {
                     repetitions.tellOthers(name, id);
@@ -155,8 +156,9 @@ final class Publications implements MetaEvents {
             : null;
     if (name != null && first != null && id != publication.id()) {
       tell(publisher, request, Fate.REPEATED);
-      if (confirmation != null && RetainedWrites.isStored(options)) {
-        writes.awaitStored(request.topic(), confirmation);
+      restoreValue(publication, options, name, first);
+      if (confirmation != null) {
+        writes.confirm(request.topic(), options, true, confirmation);
       }
       repeat(publication, name, first, confirmation);
       return;
@@ -177,7 +179,7 @@ final class Publications implements MetaEvents {
     }
     slowed.published(publisher);
     try {
-      carryOut(publication, options, name, confirmation);
+      carryOut(writes.unlessCrowded(publication), options, name, confirmation);
     } catch (RuntimeException | OutOfMemoryError bug) {
       release(name, first);
       throw bug;
@@ -224,8 +226,12 @@ final class Publications implements MetaEvents {
     boolean isRemoval = RetainedWrites.isRemoval(options);
     boolean isStored = RetainedWrites.isStored(options);
     long position = isRemoval ? 0 : remember(publication, name, options, confirmation);
+    boolean hadRoom =
+        position != 0
+            || isRemoval
+            || Retention.isRemoval(options.attributes(), publication.payload());
     if (confirmation != null && !isStored) {
-      confirmation.end();
+      confirm(publication.topic(), options, name, hadRoom, confirmation);
     }
     if (isRemoval) {
       writes.remove(publication);
@@ -234,13 +240,32 @@ final class Publications implements MetaEvents {
     }
     // After routing, so that other nodes get the event for their subscribers before its replica.
     if (confirmation != null && isStored) {
-      if (isRemoval || position != 0) {
-        writes.awaitStored(publication.topic(), confirmation);
-      } else {
-        confirmation.fail(Failure.NOT_RETAINED);
-        Optional.ofNullable(name).ifPresent(repetitions::refused);
-      }
-      confirmation.end();
+      confirm(publication.topic(), options, name, hadRoom, confirmation);
+    }
+  }
+
+  private void confirm(
+      Uri topic,
+      PublishOptions options,
+      @Nullable Name name,
+      boolean hadRoom,
+      Confirmation confirmation) {
+    if (!writes.confirm(topic, options, hadRoom, confirmation) && name != null) {
+      repetitions.refused(name);
+    }
+    confirmation.end();
+  }
+
+  /**
+   * A crash can leave an event in its history, which then recognizes the retry, and lose its
+   * retained value. A long-lived id is left out, because its duplicate may be outdated by days.
+   */
+  private void restoreValue(Publication duplicate, PublishOptions options, Name name, Named first) {
+    if (options.retain()
+        && !RetainedWrites.isRemoval(options)
+        && !first.isWitnessed()
+        && !name.isLongLived()) {
+      writes.retainAgain(duplicate.with(first.id(), duplicate.retained()));
     }
   }
 
@@ -304,7 +329,7 @@ final class Publications implements MetaEvents {
                 false,
                 options.receivers(),
                 Told.of(null, -1, null, details(event.topic(), options)),
-                options.retain() ? retained(options, event.payload(), 0) : null,
+                options.retain() ? retained(options, event.payload()) : null,
                 ingressBatch,
                 event.payload()));
     if (!hasRoom(publication) || outlet.isStalled(event.topic())) {
@@ -312,9 +337,13 @@ final class Publications implements MetaEvents {
     }
     Name name = Name.of(event, rules.settings().routing());
     Named first = name == null ? null : repetitions.first(name, publication.id());
-    if (first != null && first.id() != publication.id()) {
+    if (options.retain()) {
+      writes.awaitOwnDisk(ingressBatch);
+    }
+    if (name != null && first != null && first.id() != publication.id()) {
       loop.count(Counter.PUBLICATIONS_REPEATED);
       event.onDuplicate().run();
+      restoreValue(publication, options, name, first);
       outlet.await(first, ingressBatch);
       if (recorder.wants(publication)) {
         awaitStored(publication, first, null);
@@ -324,7 +353,8 @@ final class Publications implements MetaEvents {
     count(publication);
     outlet.relay(publication, ingressBatch, first);
     try {
-      deliveries.route(publication, remember(publication, name, options, null));
+      Publication admitted = writes.unlessCrowded(publication);
+      deliveries.route(admitted, remember(admitted, name, options, null));
     } catch (RuntimeException | OutOfMemoryError bug) {
       release(name, first);
       throw bug;
@@ -365,23 +395,10 @@ final class Publications implements MetaEvents {
     long position = retain(event, how, how.millis());
     if (position != 0) {
       loop.count(Counter.EVENTS_RETAINED);
-    }
-    if (confirmation != null && options.attributes().containsKey(Told.MQTT)) {
-      awaitRetained(position != 0 || event.payload().isEmpty(), confirmation);
+    } else if (confirmation == null && !Retention.isRemoval(event.attributes(), event.payload())) {
+      writes.countLoss(publication);
     }
     return position;
-  }
-
-  /** An MQTT acknowledgement promises that the retained message, or its deletion, is on disk. */
-  private void awaitRetained(boolean hadRoom, Confirmation confirmation) {
-    if (!hadRoom) {
-      confirmation.fail(Failure.NOT_RETAINED);
-    } else if (histories
-        .storage()
-        .retained()
-        .whenStored(rules.settings().uri(), confirmation.later())) {
-      confirmation.await(1);
-    }
   }
 
   /**
@@ -506,20 +523,13 @@ final class Publications implements MetaEvents {
             options.excludeMe(),
             options.receivers(),
             traced(request.topic(), told),
-            options.retain()
-                ? retained(options, request.payload(), excludedFromReplay(publisher, options))
-                : null,
+            options.retain() ? retained(options, request.payload()) : null,
             batch,
             request.payload()));
   }
 
   private Map<String, Object> details(Uri topic, PublishOptions options) {
     return writes.details(topic, options, rules.relayed(options.attributes()));
-  }
-
-  /** MQTT's No Local belongs to a subscription, so it does not bind the publisher's later ones. */
-  private static long excludedFromReplay(Peer publisher, PublishOptions options) {
-    return options.excludeMe() && publisher.link().clientId() == null ? publisher.id() : 0;
   }
 
   /** Records a publication, which those who get it then belong to. */
@@ -539,13 +549,13 @@ final class Publications implements MetaEvents {
     return next;
   }
 
-  private Retained retained(PublishOptions options, Payload payload, long excluded) {
+  private Retained retained(PublishOptions options, Payload payload) {
     return new Retained(
         retained.stamp(loop.unixMillis()),
         Retention.isRemoval(options.attributes(), payload)
             ? Retention.REMOVAL_MILLIS
             : Retention.millis(options.attributes(), limits.events().retainedTime()),
-        excluded,
+        0,
         true);
   }
 
@@ -603,7 +613,8 @@ final class Publications implements MetaEvents {
       writes.remove(publication);
       return;
     }
-    long position = remember(publication, null, PublishOptions.DEFAULT, null);
-    topics.inWriteSection(() -> deliveries.postToAll(publication, position));
+    Publication admitted = writes.unlessCrowded(publication);
+    long position = remember(admitted, null, PublishOptions.DEFAULT, null);
+    topics.inWriteSection(() -> deliveries.postToAll(admitted, position));
   }
 }

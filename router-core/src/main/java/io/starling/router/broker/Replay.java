@@ -60,7 +60,8 @@ final class Replay {
     this.retained = retained;
     this.isForPeer =
         event ->
-            event.isFor(peer.id(), peer.principal()) && !membership.withholds(event.topic(), rules);
+            event.isAddressedTo(peer.id(), peer.principal())
+                && !membership.withholds(event.topic(), rules);
   }
 
   /**

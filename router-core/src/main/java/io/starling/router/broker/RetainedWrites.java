@@ -10,8 +10,12 @@ import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Counter;
+import io.starling.router.port.Fate;
 import io.starling.router.port.Outlet.Failure;
+import io.starling.router.port.Passage.Party;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.Retained;
+import io.starling.router.port.Told;
 import io.starling.router.port.WhenFull;
 import io.starling.router.protocol.NodeRequest.ClearRetained;
 import io.starling.router.protocol.NodeRequest.ConfirmRetained;
@@ -32,12 +36,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a retained publication: its revision, its removal, and the promise that it is
- * stored.
+ * The options of a retained publication, and what its acknowledgement promises.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -55,6 +59,7 @@ public final class RetainedWrites {
   private final Uri clusterName;
   private final RetainedEvents retained;
   private final Histories histories;
+  private final RetainedSyncs syncs;
   private @Nullable MetaProcedures procedures;
 
   RetainedWrites(Loop loop, Uri clusterName, RetainedEvents retained, Histories histories) {
@@ -62,11 +67,12 @@ public final class RetainedWrites {
     this.clusterName = clusterName;
     this.retained = retained;
     this.histories = histories;
+    this.syncs = new RetainedSyncs(loop, histories);
   }
 
   void addTo(MetaProcedures meta) {
     procedures = meta;
-    meta.serve(ConfirmRetained.class, this::confirm);
+    meta.serve(ConfirmRetained.class, this::confirmReplica);
   }
 
   private NodeRequests requests() {
@@ -128,7 +134,7 @@ public final class RetainedWrites {
 
   /** Returns why a publication must have no effect, or null. */
   @Nullable Failure refusal(Publication publication, PublishOptions options) {
-    if (options.attributes().isEmpty() || (isBridged(options) && !options.retain())) {
+    if (!options.retain() && (options.attributes().isEmpty() || isBridged(options))) {
       return null;
     }
     String mistake = mistake(options, publication.payload());
@@ -145,17 +151,67 @@ public final class RetainedWrites {
               + "; if the writer's database was restored, use 'starling retained delete'"
               + " with --reset-revisions, and write the values again");
     }
-    if (!isStored(options)) {
-      return null;
-    }
-    if (replicas().isEmpty() && hasOtherMembers()) {
+    if (isStored(options) && replicas().isEmpty() && hasOtherMembers()) {
       return new Failure(WampUris.UNAVAILABLE, "no second node can store the change");
     }
-    if (!isRemoval(options) && !retained.admits(change(publication), loop.now())) {
+    Failure noRoom = needsRoom(options) ? lackOfRoom(publication) : null;
+    if (noRoom != null) {
       loop.count(Counter.RETENTIONS_REFUSED);
-      return Failure.NO_ROOM_TO_RETAIN;
     }
-    return null;
+    return noRoom;
+  }
+
+  /** An event of MQTT or of a bridge is delivered anyway, because its source cannot react. */
+  private boolean needsRoom(PublishOptions options) {
+    return !isRemoval(options)
+        && (isStored(options)
+            || (options.acknowledge()
+                && promisesValue(options)
+                && !isBridged(options)
+                && !isMqtt(options)));
+  }
+
+  private static boolean isMqtt(PublishOptions options) {
+    return options.attributes().containsKey(Told.MQTT);
+  }
+
+  /** Returns whether an acknowledgement means that the event is retained. */
+  private boolean promisesValue(PublishOptions options) {
+    return options.retain() && (isEnabled() || isMqtt(options));
+  }
+
+  private boolean isEnabled() {
+    return loop.limits().events().retained() > 0;
+  }
+
+  private @Nullable Failure lackOfRoom(Publication publication) {
+    if (isCrowded(publication)) {
+      return Failure.TOO_MANY_ADDRESSED;
+    }
+    return retained.admits(change(publication), loop.now()) ? null : Failure.NO_ROOM_TO_RETAIN;
+  }
+
+  private boolean isCrowded(Publication publication) {
+    return publication.retained() != null
+        && !publication.receivers().equals(Receivers.ALL)
+        && retained.isCrowded(change(publication), loop.now());
+  }
+
+  /** Makes an ordinary event of one that its topic cannot retain, so that no node retains it. */
+  Publication unlessCrowded(Publication publication) {
+    if (!isCrowded(publication)) {
+      return publication;
+    }
+    loop.count(Counter.RETENTIONS_REFUSED);
+    countLoss(publication);
+    return publication.with(publication.id(), null);
+  }
+
+  /** Lists an event that was delivered but not retained among the losses. */
+  void countLoss(Publication publication) {
+    if (isEnabled()) {
+      loop.lost(publication.passage(histories.realm(), Party.ROUTER, Fate.NOT_RETAINED));
+    }
   }
 
   private static @Nullable String mistake(PublishOptions options, Payload payload) {
@@ -190,8 +246,57 @@ public final class RetainedWrites {
     requests().tell(loop.nodes().nodes(), removal(change));
   }
 
+  /** Retains a publication on all nodes without delivering it, unless it is already retained. */
+  void retainAgain(Publication publication) {
+    boolean isRetained =
+        retained.changes(publication.topic(), loop.now()).stream()
+            .anyMatch(it -> it.event() != null && it.event().id() == publication.id());
+    if (isRetained || isCrowded(publication)) {
+      return;
+    }
+    Retained how = Objects.requireNonNull(publication.retained());
+    KeptEvent event = publication.kept();
+    long nanos = TimeUnit.MILLISECONDS.toNanos(how.millis());
+    retained.put(new Change(event.topic(), how.stamp(), event, nanos), loop.now());
+    for (RemoteNode node : loop.nodes().nodes()) {
+      node.send(
+          loop.index(), event.toNodes(clusterName, how.stamp(), how.millis()), WhenFull.FAIL_LAST);
+    }
+  }
+
+  /**
+   * Makes a confirmation fail if its event found no room, or else wait for the disks that its
+   * options ask for.
+   *
+   * @return false if it fails
+   */
+  boolean confirm(Uri topic, PublishOptions options, boolean hadRoom, Confirmation confirmation) {
+    if (!isStored(options) && !promisesValue(options)) {
+      return true;
+    }
+    if (!hadRoom) {
+      confirmation.fail(Failure.NOT_RETAINED);
+    } else if (isStored(options)) {
+      awaitStored(topic, confirmation);
+    } else if (syncs.hasDisk() && !Boolean.FALSE.equals(option(options, RetainedState.STORED))) {
+      syncs.await(confirmation.awaitInOrder());
+    }
+    return hadRoom;
+  }
+
+  /**
+   * Keeps another system from forgetting a retained event before it is on disk. A failed disk does
+   * not block that system: the value stays in memory, and is written when the disk recovers.
+   */
+  void awaitOwnDisk(IngressBatch batch) {
+    if (syncs.hasDisk()) {
+      batch.begin();
+      syncs.await(_ -> batch.end());
+    }
+  }
+
   /** Makes a confirmation wait until a topic's current state is on disk, and on a second node. */
-  void awaitStored(Uri topic, Confirmation confirmation) {
+  private void awaitStored(Uri topic, Confirmation confirmation) {
     // The answer passes through the mailbox, so the writer's own watcher gets the change first.
     confirmation.await(1);
     whenOnDisk(failure -> confirmation.later().accept(failure == null ? null : UNCONFIRMED));
@@ -265,7 +370,7 @@ public final class RetainedWrites {
   }
 
   /** An event that found no room has left only a tombstone that is no newer than the event. */
-  private void confirm(ConfirmRetained request, MetaCall call, Consumer<Boolean> reply) {
+  private void confirmReplica(ConfirmRetained request, MetaCall call, Consumer<Boolean> reply) {
     Long stamp = request.event().stamp();
     boolean hadNoRoom =
         stamp != null

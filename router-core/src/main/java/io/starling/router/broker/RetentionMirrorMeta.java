@@ -81,7 +81,7 @@ final class RetentionMirrorMeta {
         allowed -> {
           Predicate<KeptEvent> isListed =
               event ->
-                  event.isFor(caller.id(), caller.principal())
+                  event.isAddressedTo(caller.id(), caller.principal())
                       && switch (rules.decide(caller, Action.SUBSCRIBE, event.topic())) {
                         case ALLOW -> true;
                         case ASK -> !allowed.isEmpty();

@@ -77,7 +77,8 @@ final class TopicMeta {
             MatchPolicy.EXACT,
             topic,
             retained.position(),
-            event -> event.passthru() == null && event.isFor(caller.id(), caller.principal()),
+            event ->
+                event.passthru() == null && event.isAddressedTo(caller.id(), caller.principal()),
             caller.loop().now());
     call.result(events.isEmpty() ? null : told(caller, events.getFirst()));
   }

@@ -77,6 +77,7 @@ public final class Losses extends Timer {
     private boolean isLogged() {
       return loser().session() != 0
           && fate != Fate.NOT_STORED
+          && fate != Fate.NOT_RETAINED
           && (type == MessageType.EVENT || fate == Fate.RATE_LIMITED);
     }
 

@@ -159,6 +159,11 @@ public final class NamedPublications {
       return text.startsWith(BRIDGE_PREFIX);
     }
 
+    /** Returns whether a duplicate can arrive days after the original. */
+    public boolean isLongLived() {
+      return isOfBridge() || publisher.startsWith(LONG_SCOPE, source().length());
+    }
+
     /** Returns whether the id is kept only while it is among the newest of its window. */
     public boolean isInWindow() {
       return publisher.startsWith(WINDOW_SCOPE);

@@ -49,9 +49,6 @@ record RetainedEntry(
   /** The stamp of a mark that precedes all events of its revision, and only keeps that revision. */
   private static final long FLOOR_STAMP = 1;
 
-  /** How many events for some are kept of a topic besides the latest one for everybody. */
-  private static final int RESTRICTED_MAX = 8;
-
   static final Comparator<RetainedEntry> BY_EXPIRY =
       ((Comparator<RetainedEntry>) (a, b) -> Long.signum(a.expiry - b.expiry))
           .thenComparingLong(RetainedEntry::position);
@@ -223,25 +220,27 @@ record RetainedEntry(
   }
 
   private static List<RetainedEntry> normal(List<RetainedEntry> all, boolean leavesMarks) {
-    List<RetainedEntry> kept = new ArrayList<>(all.size());
-    int restricted = 0;
-    for (RetainedEntry entry : all) {
-      if (entry.isFloor()) {
-        break;
-      }
-      if (entry.hidesOlder()) {
-        kept.add(entry);
-        RetainedEntry mark = leavesMarks || entry.revision > 0 ? entry.mark(all) : null;
-        if (mark != null) {
-          kept.add(mark);
-        }
-        break;
-      }
-      if (restricted++ < RESTRICTED_MAX) {
-        kept.add(entry);
+    int addressed = addressed(all);
+    List<RetainedEntry> kept = new ArrayList<>(all.subList(0, addressed));
+    AddressedEvents.trim(kept);
+    if (addressed < all.size() && !all.get(addressed).isFloor()) {
+      RetainedEntry last = all.get(addressed);
+      kept.add(last);
+      RetainedEntry mark = leavesMarks || last.revision > 0 ? last.mark(all) : null;
+      if (mark != null) {
+        kept.add(mark);
       }
     }
     return kept;
+  }
+
+  /** Returns the number of events with receiver lists, which come first in a topic's entries. */
+  static int addressed(List<RetainedEntry> entries) {
+    int count = 0;
+    while (count < entries.size() && !entries.get(count).hidesOlder()) {
+      count++;
+    }
+    return count;
   }
 
   /** Returns the mark that has to be there when this one is over, or null. */

@@ -251,6 +251,17 @@ public final class RetainedEvents {
     }
   }
 
+  /** Returns whether a change would exceed its topic's limit of events with receiver lists. */
+  public boolean isCrowded(Change change, long now) {
+    synchronized (writing) {
+      forgetOver(now);
+      List<RetainedEntry> present = topics.get(change.topic());
+      RetainedEntry entry = RetainedEntry.of(change, present, 0, now);
+      return RetainedEntry.addressed(RetainedEntry.with(entry, present, false))
+          > Math.max(AddressedEvents.MAX, RetainedEntry.addressed(present));
+    }
+  }
+
   private boolean hasRoom(List<RetainedEntry> present, List<RetainedEntry> next, long factor) {
     long needed = bytes - bytes(present) + bytes(next);
     long growth = nominalBytes(next) - nominalBytes(present);

@@ -42,7 +42,7 @@ public enum Counter {
   PUBLICATIONS,
   /** Publications kept as the retained event of their topic. */
   EVENTS_RETAINED,
-  /** Publications not retained because the realm has no room for them. */
+  /** Publications not retained because their realm or topic has no room for them. */
   RETENTIONS_REFUSED,
   /** Publications that were repetitions of others, and reached nobody. */
   PUBLICATIONS_REPEATED,

@@ -35,6 +35,11 @@ public enum Fate {
   NOT_STORED(
       "the durable event was only delivered live, because `eligible` names sessions",
       "to store it, publish with `eligible_authid` or `eligible_authrole` instead"),
+  /** Its subscribers have it, but later ones do not get it. */
+  NOT_RETAINED(
+      "the event was only delivered live, because there was no room to retain it",
+      "raise `limits.retained-events` or `limits.retained-size`, or retain at most eight events"
+          + " with receiver lists for each topic"),
   /** It tells of something that the receiver may not use. */
   HIDDEN(
       "the meta event is about a URI that this session has no permission for",

@@ -54,7 +54,7 @@ public interface Outlet {
    */
   record Failure(Uri error, String reason, Map<String, Object> kwargs) {
 
-    /** A stored write was refused. */
+    /** An acknowledged retained event was refused. */
     public static final Failure NO_ROOM_TO_RETAIN =
         new Failure(
             WampUris.LIMIT_EXCEEDED,
@@ -62,12 +62,20 @@ public interface Outlet {
                 + " and the memory budget",
             Map.of(RefusalKind.RETAINED, false));
 
+    /** An acknowledged retained event with receiver lists was refused. */
+    public static final Failure TOO_MANY_ADDRESSED =
+        new Failure(
+            WampUris.LIMIT_EXCEEDED,
+            "the topic already retains eight events for other receivers; give each receiver its"
+                + " own topic",
+            Map.of(RefusalKind.RETAINED, false));
+
     /** The node has handed its data over. */
     public static final Failure LEAVING =
         new Failure(
             WampUris.UNAVAILABLE, "this node is leaving the cluster; connect to another node");
 
-    /** An MQTT message has reached its subscribers, so a repetition would only duplicate it. */
+    /** The event has reached its subscribers, so a repetition would only duplicate it. */
     public static final Failure NOT_RETAINED =
         new Failure(
             WampUris.LIMIT_EXCEEDED,

@@ -5,7 +5,7 @@ package io.starling.router.port;
  *
  * @param stamp tells which of two events is the later one
  * @param millis for how long it is retained from now on; 0 for ever
- * @param publisher the session that does not get it back, 0 for none
+ * @param publisher the session that does not read it from a history, 0 for none
  * @param isNews whether it has just been published; else subscribers have had it, and it is only
  *     kept
  */

@@ -143,20 +143,105 @@ class RetentionScenarioTest extends ScenarioTest {
   }
 
   @Test
-  void publisherIsLeftOutOfItsOwnUnlessItWantsItAndOthersOfItsAuthidAreNot() {
+  void excludeMeAppliesOnlyToTheLiveEvent() {
     play(
         """
         A joins realm1 as al/user
-        B joins realm1 as al/user
-        A -> [16, 1, {'retain': true}, 'com.one', [1]]
-        A -> [16, 2, {'retain': true, 'exclude_me': false}, 'com.two', [2]]
-        A -> [32, 3, {'match': 'prefix', 'get_retained': true}, 'com.']
-        A <- [33, 3, $sub]
-        A <- [36, $sub, *, {'topic': 'com.two', 'retained': true}, [2]]
-        B -> [32, 1, {'match': 'prefix', 'get_retained': true}, 'com.']
-        B <- [33, 1, $sub]
-        B <- [36, $sub, *, {'topic': 'com.one', 'retained': true}, [1]]
-        B <- [36, $sub, *, {'topic': 'com.two', 'retained': true}, [2]]
+        A -> [32, 1, {}, 'com.one']
+        A <- [33, 1, $sub]
+        A -> [16, 2, {'retain': true}, 'com.one', [1]]
+        A <- nothing
+        A -> [48, 3, {}, 'starling.topic.get', ['com.one']]
+        A <- [50, 3, {}, [{'args': [1], ...}]]
+        A -> [32, 4, {'get_retained': true}, 'com.one']
+        A <- [33, 4, $sub]
+        A <- [36, $sub, *, {'retained': true}, [1]]
+        """);
+  }
+
+  /** Makes the first requests of B. */
+  private void retainForEach(String list, String... names) {
+    for (int i = 0; i < names.length; i++) {
+      play(
+          """
+          B -> [16, %1$d, {'retain': true, 'acknowledge': true, '%2$s': ['%3$s']}, 'com.a', ['%3$s']]
+          B <- [17, %1$d, *]
+          """
+              .formatted(i + 1, list, names[i]));
+    }
+  }
+
+  private void assertValueForAl(String value) {
+    play(
+        """
+        R joins realm1 as al/user
+        R -> [48, 1, {}, 'starling.topic.get', ['com.a']]
+        R <- [50, 1, {}, [{'args': ['%s'], ...}]]
+        """
+            .formatted(value));
+  }
+
+  @Test
+  void aNinthAddressedEventIsRefusedOrCountedAndEvictsNothing() {
+    play(JOINED + "A -> [16, 1, {'retain': true}, 'com.a', ['public']]");
+    retainForEach("eligible_authid", "al", "u2", "u3", "u4", "u5", "u6", "u7", "u8");
+    play(
+        """
+        C joins realm1 as u9/user
+        C -> [32, 1, {}, 'com.a']
+        C <- [33, 1, $sub]
+        B -> [16, 9, {'retain': true, 'acknowledge': true, 'eligible_authid': ['u9']}, 'com.a', [1]]
+        B <- [8, 16, 9, {}, 'starling.error.limit_exceeded', [*], {'retained': false}]
+        B -> [16, 10, {'retain': true, 'eligible_authid': ['u9']}, 'com.a', [2]]
+        C <- [36, $sub, *, {}, [2]]
+        """);
+    assertValueForAl("al");
+    assertThat(scenario().cluster().count(Counter.RETENTIONS_REFUSED)).isEqualTo(2);
+  }
+
+  @Test
+  void updatesForOneReceiverEvictOnlyItsOwnEvents() {
+    play(JOINED);
+    retainForEach("eligible_authid", "al", "u", "u", "u", "u", "u", "u", "u", "u", "u", "u");
+    assertValueForAl("al");
+  }
+
+  @Test
+  void updatesThatEachExcludeAnotherUserNeverRunOutOfRoom() {
+    play(JOINED);
+    retainForEach("exclude_authid", "u1", "u2", "u3", "u4", "u5", "u6", "u7", "u8", "u9", "al");
+    assertValueForAl("u9");
+  }
+
+  @Test
+  void aFullRealmRefusesAnAcknowledgedEventButDeliversThatOfABridge() {
+    begin(withEvents(new EventLimits(1, 10_000, Duration.ZERO, 100, 100, 10, 10_000)));
+    play(
+        JOINED
+            + """
+            A -> [32, 1, {}, 'com.b']
+            A <- [33, 1, $sub]
+            B -> [16, 1, {'retain': true, 'acknowledge': true}, 'com.a', ['first']]
+            B <- [17, 1, *]
+            B -> [16, 2, {'retain': true, 'acknowledge': true}, 'com.b', [2]]
+            B <- [8, 16, 2, {}, 'starling.error.limit_exceeded', [*], {'retained': false}]
+            B -> [16, 3, {'retain': true, 'acknowledge': true, 'x_via': [7]}, 'com.b', [3]]
+            B <- [8, 16, 3, {}, 'starling.error.limit_exceeded', [*], {'retained': false, 'delivered': true}]
+            A <- [36, $sub, *, {...}, [3]]
+            B -> [16, 4, {'retain': true, 'acknowledge': true}, 'com.a', ['second']]
+            B <- [17, 4, *]
+            """);
+    assertValueForAl("second");
+  }
+
+  @Test
+  void aNodeThatIsSetToRetainNothingRefusesNothing() {
+    begin(withEvents(new EventLimits(0, 10_000, Duration.ZERO, 100, 100, 10, 10_000)));
+    play(
+        """
+        A joins
+        A -> [16, 1, {'retain': true, 'acknowledge': true}, 'com.a', [1]]
+        A <- [17, 1, *]
         """);
   }
 

@@ -23,6 +23,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,6 +149,29 @@ class DurableEventsTest {
     start();
 
     assertThat(node.join("shop", till).publish(write).join().orElseThrow()).isNotEqualTo(first);
+  }
+
+  @Test
+  void aRetryRestoresARetainedValueThatOnlyItsHistoryHas() throws IOException {
+    PublishRequest write =
+        PublishRequest.to("com.shop.price")
+            .withArgs(7)
+            .withRetain()
+            .withAttributes(Map.of("x_id", "price 1"))
+            .withAcknowledge();
+    Authentication till = Authentication.wampCra("till", "secret");
+    long first = node.join("shop", till).publish(write).join().orElseThrow();
+    join()
+        .publish(
+            PublishRequest.to("com.shop.price").withArgs(6).withStored(false).withAcknowledge())
+        .join();
+    stop();
+    start();
+
+    assertThat(node.join("shop", till).publish(write).join().orElseThrow()).isEqualTo(first);
+    assertThat(join().call("starling.topic.get", "com.shop.price").join().args().getFirst())
+        .asInstanceOf(InstanceOfAssertFactories.MAP)
+        .containsEntry("args", List.of(7L));
   }
 
   @Test

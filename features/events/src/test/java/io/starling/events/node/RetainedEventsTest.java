@@ -182,6 +182,7 @@ class RetainedEventsTest {
     for (int i = 0; i < 128; i++) {
       client
           .publish(PublishRequest.to(prefix + i).withArgs(large).withRetain().withAcknowledge())
+          .exceptionally(_ -> null) // The last ones find no room.
           .join();
     }
     client.call("starling.retained.clear", prefix, Map.of("match", "prefix")).join();

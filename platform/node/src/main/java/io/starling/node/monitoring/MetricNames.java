@@ -85,8 +85,7 @@ public record MetricNames(Metric metric, @Nullable String label) {
       case RETENTIONS_REFUSED ->
           of(
               "retentions.refused",
-              "Publications not retained because of limits.retained-events or"
-                  + " limits.retained-size.");
+              "Publications not retained because their realm or topic has no room for them.");
       case PUBLICATIONS_REPEATED ->
           of(
               "publications.repeated",
