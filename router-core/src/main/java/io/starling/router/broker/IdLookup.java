@@ -69,7 +69,7 @@ final class IdLookup {
             topicsOf(names),
             names.stream().map(Name::text).toList());
     NodeRequests requests = Objects.requireNonNull(procedures).requests().waiting(DISK_TIME);
-    requests.askPatiently(
+    requests.ask(
         List.of(node),
         request,
         replies -> {

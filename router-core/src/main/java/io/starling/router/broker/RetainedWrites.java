@@ -353,15 +353,15 @@ public final class RetainedWrites {
     }
     var written = new ConfirmRetained.Written(event == null ? null : change.stamp());
     requests()
-        .waiting(DISK_TIME)
-        .ask(
+        .askWithin(
+            NodeRequests.REPLY_TIME.plus(DISK_TIME),
             List.of(node),
             new ConfirmRetained(change.topic(), written),
             replies -> then.accept(Boolean.TRUE.equals(replies.getFirst().result())));
   }
 
   private void sendRemoval(RemoteNode node, Change change) {
-    requests().ask(List.of(node), removal(change), _ -> {});
+    requests().tell(List.of(node), removal(change));
   }
 
   private static ClearRetained removal(Change change) {

@@ -55,7 +55,7 @@ final class CallProspects {
         request,
         call,
         here ->
-            meta.askOthers(
+            meta.surveyOthers(
                 call, request, replies -> call.result(told(registration, here, replies))));
   }
 

@@ -80,7 +80,8 @@ public final class TraceMeta {
   public static void collectReports(
       MetaProcedures procedures, Loop loop, Payload question, Consumer<CallOutcome> then) {
     NodeRequests requests = procedures.requests();
-    requests.ask(
+    requests.askWithin(
+        NodeRequests.REPLY_TIME,
         loop.nodes().nodes(),
         new FetchReport(loop.payloads().kwargs(question, new ValueBound())),
         replies -> {

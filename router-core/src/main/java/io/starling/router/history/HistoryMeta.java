@@ -294,7 +294,8 @@ public final class HistoryMeta {
         view,
         query,
         bounds,
-        here -> procedures.askOthers(call, request, replies -> answer(call, query, here, replies)));
+        here ->
+            procedures.surveyOthers(call, request, replies -> answer(call, query, here, replies)));
   }
 
   /** Searches this node's history, if it has one for the subscription. */

@@ -251,7 +251,7 @@ public final class HistoryPages {
 
   private void findElsewhere(long publication, Consumer<Place> then, Runnable unknown) {
     NodeRequests requests = procedures.requests();
-    requests.askPatiently(
+    requests.ask(
         loop.nodes().nodes(),
         new FindPlace(history.match(), history.uri(), publication),
         replies ->

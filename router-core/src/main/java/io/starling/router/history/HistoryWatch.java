@@ -111,9 +111,13 @@ final class HistoryWatch {
   private void request(RemoteNode node, Duration hold, Runnable onChange) {
     long known = versions.getOrDefault(node.process(), WatchRequests.UNKNOWN);
     WatchHistory watch = new WatchHistory(history.match(), history.uri(), known, hold.toMillis());
-    NodeRequests requests = procedures.requests().waiting(hold);
-    requests.ask(
-        List.of(node), watch, replies -> answered(node, replies.getFirst().result(), onChange));
+    procedures
+        .requests()
+        .askWithin(
+            NodeRequests.REPLY_TIME.plus(hold),
+            List.of(node),
+            watch,
+            replies -> answered(node, replies.getFirst().result(), onChange));
   }
 
   private void answered(RemoteNode node, @Nullable Long version, Runnable onChange) {

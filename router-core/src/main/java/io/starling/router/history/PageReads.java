@@ -92,7 +92,7 @@ final class PageReads {
           boolean isWhole = areAll && replies.stream().allMatch(PageReads::hasToldAll);
           return BackwardMerge.of(place, runs, isWhole);
         };
-    requests.askPatiently(
+    requests.ask(
         nodes,
         new ReadBefore(range(request), options(request, (long) count)),
         replies -> HistoryPages.search(loop, events, () -> merge.apply(replies), then, otherwise));
@@ -283,7 +283,7 @@ final class PageReads {
 
     private void ask(
         List<RemoteNode> nodes, PageRequest request, Consumer<List<Reply<HistoryPart>>> answered) {
-      requests.askPatiently(nodes, new ReadAfter(range(request), options(request, null)), answered);
+      requests.ask(nodes, new ReadAfter(range(request), options(request, null)), answered);
     }
 
     private void deliver(EventPage page, boolean isWhole) {

@@ -146,13 +146,23 @@ public final class MetaProcedures {
             handler.handle(
                 request,
                 call,
-                here -> askOthers(call, request, replies -> merge.answer(call, here, replies))));
+                here -> surveyOthers(call, request, replies -> merge.answer(call, here, replies))));
   }
 
   /** Asks all other nodes for a call, which is refused if {@code then} throws a {@link Refusal}. */
   public <R> void askOthers(MetaCall call, NodeRequest<R> request, Consumer<List<Reply<R>>> then) {
     requests.ask(
         call.loop().nodes().nodes(), request, replies -> call.attempt(() -> then.accept(replies)));
+  }
+
+  /** Like {@link #askOthers}, for a list that may be partial: it does not wait for a backlog. */
+  public <R> void surveyOthers(
+      MetaCall call, NodeRequest<R> request, Consumer<List<Reply<R>>> then) {
+    requests.askWithin(
+        NodeRequests.REPLY_TIME,
+        call.loop().nodes().nodes(),
+        request,
+        replies -> call.attempt(() -> then.accept(replies)));
   }
 
   /** Returns the sender of this realm's requests. */

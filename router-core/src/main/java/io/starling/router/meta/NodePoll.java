@@ -56,7 +56,8 @@ final class NodePoll {
               @Override
               public void result(Payload payload) {
                 Object mine = first(call.read(payload));
-                questions.<List<@Nullable Object>>ask(
+                questions.<List<@Nullable Object>>askWithin(
+                    NodeRequests.REPLY_TIME,
                     others,
                     realm,
                     procedure,
@@ -104,8 +105,14 @@ final class NodePoll {
   }
 
   private void askThere(List<RemoteNode> there) {
-    questions.<List<@Nullable Object>>ask(
-        there, realm, procedure, arguments, result -> result, this::finish);
+    questions.<List<@Nullable Object>>askWithin(
+        NodeRequests.REPLY_TIME,
+        there,
+        realm,
+        procedure,
+        arguments,
+        result -> result,
+        this::finish);
   }
 
   private void finish(List<Reply<List<@Nullable Object>>> replies) {

@@ -15,16 +15,14 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The questions of this loop that other nodes have not answered yet. A node that takes longer than
- * two seconds is left out, and so is one whose answer cannot be read: whoever asks always goes on.
- * For a patient question, a {@link ReplyDeadline} decides when those seconds are over.
+ * The questions of this loop that other nodes have not answered yet. A node that takes too long
+ * counts as silent, and so does one whose answer cannot be read, so every question ends.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -32,9 +30,7 @@ public final class NodeQuestions {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeQuestions.class);
 
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
-
-  /** A patient question causes no further messages if it is answered within this time. */
+  /** A question causes no further messages if it is answered within this time. */
   private static final Duration USUAL_REPLY_TIME = Duration.ofMillis(500);
 
   private final Loop loop;
@@ -177,51 +173,35 @@ public final class NodeQuestions {
   }
 
   /**
-   * Asks nodes for their parts of an answer.
+   * Asks nodes for their parts of an answer, and gives up after a time.
    *
    * @param nodes at least one
    * @param arguments those of the call, borrowed
    * @param reader reads a result
    * @param then gets what they said, on this loop
    */
-  public <T> void ask(
+  <T> void askWithin(
+      Duration time,
       List<RemoteNode> nodes,
       Uri realm,
       Uri procedure,
       Payload arguments,
       Reader<T> reader,
       Consumer<List<Reply<T>>> then) {
-    ask(nodes, realm, procedure, arguments, Duration.ZERO, reader, then);
+    send(newQuestion(nodes, realm, procedure, reader, then), realm, arguments, time);
   }
 
-  /**
-   * Asks nodes something that they may not be able to answer at once.
-   *
-   * @param longer how much longer than others this question may take
-   */
-  public <T> void ask(
+  /** Like {@link #askWithin}, but the time that messages wait on a link does not count. */
+  <T> void ask(
+      Duration time,
       List<RemoteNode> nodes,
       Uri realm,
       Uri procedure,
       Payload arguments,
-      Duration longer,
       Reader<T> reader,
       Consumer<List<Reply<T>>> then) {
     Question<T> question = newQuestion(nodes, realm, procedure, reader, then);
-    send(question, realm, arguments, longer.plusNanos(PATIENCE_NANOS));
-  }
-
-  /** Like {@link #ask}, but the time that messages wait on a link does not count. */
-  <T> void askPatiently(
-      List<RemoteNode> nodes,
-      Uri realm,
-      Uri procedure,
-      Payload arguments,
-      Duration longer,
-      Reader<T> reader,
-      Consumer<List<Reply<T>>> then) {
-    Question<T> question = newQuestion(nodes, realm, procedure, reader, then);
-    Duration rest = longer.plusNanos(PATIENCE_NANOS).minus(USUAL_REPLY_TIME);
+    Duration rest = time.minus(USUAL_REPLY_TIME);
     question.onLate = node -> whenOverdue(node, realm, rest, () -> question.isSilent(node));
     send(question, realm, arguments, USUAL_REPLY_TIME);
   }

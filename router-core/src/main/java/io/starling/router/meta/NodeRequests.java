@@ -17,11 +17,15 @@ import java.util.function.Consumer;
  * <p>Threads: belongs to one loop.
  *
  * @param realm the cluster name of the realm that the requests concern, or {@link #NO_REALM}
- * @param patience how much longer than the usual two seconds a reply may take
+ * @param patience how much longer than {@link #REPLY_TIME} a node may work on a request of {@link
+ *     #ask}
  */
 public record NodeRequests(NodeQuestions questions, Uri realm, Duration patience) {
 
   public static final Uri NO_REALM = Uri.of("");
+
+  /** How long a healthy node takes to reply, at most. */
+  public static final Duration REPLY_TIME = Duration.ofSeconds(2);
 
   public NodeRequests in(Uri otherRealm) {
     return new NodeRequests(questions, otherRealm, patience);
@@ -32,8 +36,9 @@ public record NodeRequests(NodeQuestions questions, Uri realm, Duration patience
   }
 
   /**
-   * Collects one reply for each node, even a silent one. Without nodes, it continues at once. A
-   * backlog on the link makes a healthy node seem silent, so silence must lead to no conclusion.
+   * Collects one reply for each node, and waits for a link's backlog. A silent node is down, or has
+   * had the request for the whole time; see {@link ReplyDeadline}. Without nodes, it continues at
+   * once.
    */
   public <R> void ask(
       List<RemoteNode> nodes, NodeRequest<R> request, Consumer<List<Reply<R>>> then) {
@@ -41,22 +46,26 @@ public record NodeRequests(NodeQuestions questions, Uri realm, Duration patience
       then.accept(List.of());
       return;
     }
+    Duration time = REPLY_TIME.plus(patience);
     questions.ask(
-        nodes, realm, request.procedure(), request.payload(), patience, readerOf(request), then);
+        time, nodes, realm, request.procedure(), request.payload(), readerOf(request), then);
   }
 
   /**
-   * Like {@link #ask}, but it waits for a link's backlog. A silent node is then down, or has had
-   * the request for the whole time. See {@link ReplyDeadline}.
+   * Like {@link #ask}, for a caller that prefers an early and partial result. A backlog on the link
+   * makes a healthy node seem silent, so silence must lead to no conclusion.
    */
-  public <R> void askPatiently(
-      List<RemoteNode> nodes, NodeRequest<R> request, Consumer<List<Reply<R>>> then) {
+  public <R> void askWithin(
+      Duration time,
+      List<RemoteNode> nodes,
+      NodeRequest<R> request,
+      Consumer<List<Reply<R>>> then) {
     if (nodes.isEmpty()) {
       then.accept(List.of());
       return;
     }
-    questions.askPatiently(
-        nodes, realm, request.procedure(), request.payload(), patience, readerOf(request), then);
+    questions.askWithin(
+        time, nodes, realm, request.procedure(), request.payload(), readerOf(request), then);
   }
 
   /**

@@ -46,7 +46,7 @@ final class ReplyDeadline extends Timer {
   ReplyDeadline(
       Loop loop, NodeRequests requests, RemoteNode node, Duration replyTime, Runnable onMissed) {
     this.loop = loop;
-    this.pings = requests.waiting(BACKLOG_MAX);
+    this.pings = requests;
     this.node = node;
     this.replyTime = replyTime;
     this.onMissed = onMissed;
@@ -71,7 +71,11 @@ final class ReplyDeadline extends Timer {
   }
 
   private void ping() {
-    pings.ask(List.of(node), new Ping(), replies -> pingEnded(!replies.getFirst().isSilent()));
+    pings.askWithin(
+        BACKLOG_MAX,
+        List.of(node),
+        new Ping(),
+        replies -> pingEnded(!replies.getFirst().isSilent()));
   }
 
   private void pingEnded(boolean hasReturned) {

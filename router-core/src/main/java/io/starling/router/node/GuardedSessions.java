@@ -75,7 +75,7 @@ final class GuardedSessions {
     if (guardian == null) {
       choose();
     }
-    requests.askPatiently(
+    requests.ask(
         List.of(node),
         new Revive(loop.index()),
         replies -> Reply.results(replies).forEach(this::revive));
@@ -150,12 +150,11 @@ final class GuardedSessions {
     boolean begins = isFirst;
     isFirst = false;
     isTelling = true;
-    requests
-        .waiting(patience())
-        .ask(
-            List.of(to),
-            new Guard(loop.index(), epoch, begins, gone, wards),
-            replies -> told(to, !Reply.results(replies).isEmpty()));
+    requests.askWithin(
+        NodeRequests.REPLY_TIME.plus(patience()),
+        List.of(to),
+        new Guard(loop.index(), epoch, begins, gone, wards),
+        replies -> told(to, !Reply.results(replies).isEmpty()));
   }
 
   /** A new guardian needs all sessions again, which would add to the load that delays this one. */

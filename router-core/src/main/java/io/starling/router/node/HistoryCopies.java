@@ -52,7 +52,7 @@ final class HistoryCopies {
   void copy(RemoteNode to, Copy copy, LongConsumer then) {
     requests
         .in(copy.realm())
-        .askPatiently(
+        .ask(
             List.of(to),
             new CopyEvents(copy.match(), copy.uri(), copy.events()),
             replies -> {

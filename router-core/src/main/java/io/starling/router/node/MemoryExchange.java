@@ -84,7 +84,8 @@ final class MemoryExchange {
    * @param then is told whether the node has answered
    */
   void meet(RemoteNode node, Consumer<Boolean> then) {
-    requests.ask(
+    requests.askWithin(
+        NodeRequests.REPLY_TIME,
         List.of(node),
         new RetainedSums(),
         replies -> {
@@ -160,7 +161,8 @@ final class MemoryExchange {
       Task task, Iterator<Uri> more, LocalRealm realm, Optional<Uri> after, boolean isRepeated) {
     List<Long> digest = Arrays.stream(realm.retained().digest(loop.now())).boxed().toList();
     NodeRequests inRealm = requests.in(realm.settings().uri());
-    inRealm.ask(
+    inRealm.askWithin(
+        NodeRequests.REPLY_TIME,
         List.of(task.node),
         new MissingRetained(digest, after, (long) realm.retained().incarnation()),
         replies -> {

@@ -50,16 +50,18 @@ final class NodeIngress {
   void end(Uri realm, IngressBatch ingressBatch, Runnable then) {
     if (!ingressBatch.nodes().isEmpty()) {
       ingressBatch.begin();
-      NodeRequests patient = requests.in(realm).waiting(ingressBatch.patience());
-      patient.ask(
-          ingressBatch.nodes(),
-          new KeepUp(ingressBatch.awaited().intake()),
-          replies -> {
-            ingressBatch.nodes().stream()
-                .filter(node -> !node.isReachable() && isSilent(node, replies))
-                .forEach(ingressBatch::lostWith);
-            ingressBatch.end();
-          });
+      requests
+          .in(realm)
+          .askWithin(
+              NodeRequests.REPLY_TIME.plus(ingressBatch.patience()),
+              ingressBatch.nodes(),
+              new KeepUp(ingressBatch.awaited().intake()),
+              replies -> {
+                ingressBatch.nodes().stream()
+                    .filter(node -> !node.isReachable() && isSilent(node, replies))
+                    .forEach(ingressBatch::lostWith);
+                ingressBatch.end();
+              });
     }
     ingressBatch.end(then);
   }

@@ -58,7 +58,7 @@ final class OrphanedSessions {
     if (guardian.epochs(process).isEmpty()) {
       return;
     }
-    requests.askPatiently(
+    requests.ask(
         loop.nodes().nodes(),
         new Epochs(process),
         replies -> bury(guardian.mourn(process, latest(Reply.results(replies))).iterator()));

@@ -82,12 +82,18 @@ final class SessionTraffic implements SessionPeers.Services {
 
   /** Runs an action on any loop, once this loop's events so far have reached all nodes' loops. */
   public void afterDelivery(Runnable then) {
-    post(() -> requests.ask(loop.nodes().nodes(), new Flush(), _ -> nodes.afterMail(then)));
+    post(
+        () ->
+            requests.askWithin(
+                NodeRequests.REPLY_TIME,
+                loop.nodes().nodes(),
+                new Flush(),
+                _ -> nodes.afterMail(then)));
   }
 
   /** Runs an action once a node has received this loop's messages so far. */
   void flush(RemoteNode peer, Runnable then) {
-    requests.waiting(FLUSH_PATIENCE).ask(List.of(peer), new Flush(), _ -> then.run());
+    requests.askWithin(FLUSH_PATIENCE, List.of(peer), new Flush(), _ -> then.run());
   }
 
   private void post(Runnable work) {

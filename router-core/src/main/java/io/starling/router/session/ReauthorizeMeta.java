@@ -89,13 +89,15 @@ final class ReauthorizeMeta {
           }
           nodes.arrived(isConfirmed);
         };
-    NodeRequests requests = meta.requests().waiting(TIMEOUT);
+
     for (RemoteNode node : cluster.nodes()) {
       nodes.expect();
-      requests.ask(
-          List.of(node),
-          new Reauthorize(call.keywords()),
-          replies -> replied.accept(node.name(), Reply.results(replies).contains(true)));
+      meta.requests()
+          .askWithin(
+              NodeRequests.REPLY_TIME.plus(TIMEOUT),
+              List.of(node),
+              new Reauthorize(call.keywords()),
+              replies -> replied.accept(node.name(), Reply.results(replies).contains(true)));
     }
     onThisNode(call.loop(), scope, isConfirmed -> replied.accept(cluster.ownName(), isConfirmed));
   }

@@ -60,7 +60,8 @@ final class TrafficMeta {
                 request.realm(),
                 call,
                 here ->
-                    procedures.askOthers(call, request, replies -> answer(call, here, replies))));
+                    procedures.surveyOthers(
+                        call, request, replies -> answer(call, here, replies))));
   }
 
   private static void answer(MetaCall call, Busiest here, List<Reply<List<Row>>> replies) {
