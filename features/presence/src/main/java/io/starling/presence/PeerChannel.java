@@ -22,7 +22,7 @@ final class PeerChannel implements NodeChannel.Listener {
 
     @Override
     public void send(PeerMessage message) {
-      channel.send(remote, PeerFormat.write(message));
+      channel.send(remote, NodeChannel.NO_REALM, PeerFormat.write(message));
     }
   }
 

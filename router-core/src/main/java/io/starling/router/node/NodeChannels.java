@@ -40,14 +40,14 @@ final class NodeChannels {
       }
 
       @Override
-      public void send(RemoteNode node, List<?> values) {
+      public void send(RemoteNode node, Uri realm, List<?> values) {
         Payload payload = Payload.of(values, Map.of());
-        post(() -> requests.questions().tell(List.of(node), requests.realm(), name, payload));
+        post(() -> requests.questions().tell(List.of(node), realm, name, payload));
       }
 
       @Override
-      public void whenOverdue(RemoteNode node, Duration replyTime, Runnable then) {
-        post(() -> requests.whenOverdue(node, replyTime, then));
+      public void whenOverdue(RemoteNode node, Uri realm, Duration replyTime, Runnable then) {
+        post(() -> requests.in(realm).whenOverdue(node, replyTime, then));
       }
     };
   }

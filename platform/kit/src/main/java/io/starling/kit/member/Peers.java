@@ -39,7 +39,7 @@ public final class Peers implements NodeChannel.Listener {
   private static final Duration WATCHED_TIME = Duration.ofSeconds(2);
 
   private record Question(
-      RemoteNode to, long deadline, Consumer<List<?>> answer, AtomicBoolean isWatched) {}
+      RemoteNode to, Uri realm, long deadline, Consumer<List<?>> answer, AtomicBoolean isWatched) {}
 
   private final NodeChannel channel;
   private final Handler handler;
@@ -66,7 +66,8 @@ public final class Peers implements NodeChannel.Listener {
   }
 
   /**
-   * Passes a message to the {@link Handler} of a peer.
+   * Passes a message to the {@link Handler} of a peer. It and its answer wait in their realm's
+   * queue.
    *
    * @param timeoutMillis does not include the time that messages wait on the link
    * @param answer is called once, on any thread. It gets an empty list if the peer does not answer
@@ -75,8 +76,8 @@ public final class Peers implements NodeChannel.Listener {
       RemoteNode to, Uri realm, List<?> message, long timeoutMillis, Consumer<List<?>> answer) {
     long number = numbers.incrementAndGet();
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    open.put(number, new Question(to, deadline, answer, new AtomicBoolean()));
-    channel.send(to, List.of(QUESTION, number, realm.text(), message));
+    open.put(number, new Question(to, realm, deadline, answer, new AtomicBoolean()));
+    channel.send(to, realm, List.of(QUESTION, number, realm.text(), message));
   }
 
   /** Ends the questions that will get no answer in time. Call it once a second. */
@@ -88,7 +89,8 @@ public final class Peers implements NodeChannel.Listener {
           if (!question.to.isReachable()) {
             complete(number, List.of());
           } else if (left.compareTo(WATCHED_TIME) <= 0 && !question.isWatched.getAndSet(true)) {
-            channel.whenOverdue(question.to, left, () -> complete(number, List.of()));
+            channel.whenOverdue(
+                question.to, question.realm, left, () -> complete(number, List.of()));
           }
         });
   }
@@ -103,23 +105,24 @@ public final class Peers implements NodeChannel.Listener {
   @Override
   public void linked(RemoteNode node) {
     if (!listening.contains(node)) {
-      channel.send(node, List.of(HELLO));
+      channel.send(node, NodeChannel.NO_REALM, List.of(HELLO));
     }
   }
 
   @Override
   public void received(RemoteNode node, List<?> values) {
     if (listening.add(node)) {
-      channel.send(node, List.of(HELLO));
+      channel.send(node, NodeChannel.NO_REALM, List.of(HELLO));
     }
     switch ((String) values.getFirst()) {
       case QUESTION -> {
         Object number = values.get(1);
+        Uri realm = Uri.of((String) values.get(2));
         handler.serve(
             node,
-            Uri.of((String) values.get(2)),
+            realm,
             (List<?>) values.get(3),
-            answer -> channel.send(node, List.of(ANSWER, number, answer)));
+            answer -> channel.send(node, realm, List.of(ANSWER, number, answer)));
       }
       case ANSWER -> complete(((Number) values.get(1)).longValue(), (List<?>) values.get(2));
       default -> {}

@@ -73,12 +73,12 @@ class PeersTest implements NodeChannel {
   public void listen(Listener listener) {}
 
   @Override
-  public void send(RemoteNode node, List<?> values) {
+  public void send(RemoteNode node, Uri realm, List<?> values) {
     inFlight.add(() -> peers.received(node, values));
   }
 
   @Override
-  public void whenOverdue(RemoteNode node, Duration replyTime, Runnable then) {
+  public void whenOverdue(RemoteNode node, Uri realm, Duration replyTime, Runnable then) {
     deadlines.add(then);
   }
 }
