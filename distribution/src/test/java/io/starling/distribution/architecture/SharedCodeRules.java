@@ -26,6 +26,7 @@ import io.starling.router.port.RealmRights;
 import io.starling.router.port.Reservation;
 import io.starling.router.port.ValueMemory;
 import io.starling.router.session.SessionHandle;
+import io.starling.wamp.serializer.Serializers;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -60,6 +61,30 @@ abstract class SharedCodeRules {
           entry("node.Shutdown", "runs once"),
           entry("node.storage.LossReports", "waits once"),
           entry("node.host.ReloadSocket", "waits for connections"));
+
+  /** The classes that create serializers, and the thread that owns those. */
+  private static final Map<String, String> SERIALIZER_OWNERS =
+      Map.of(
+          "client.transport.WampChannel", "a thread local",
+          "cluster.wire.Values", "a thread local",
+          "postgres.RowPublisher", "an outbox's thread, which only reads from the heap",
+          "router.node.GuardedSessions", "a loop",
+          "router.node.OrphanedSessions", "a loop",
+          "router.session.Encoder", "a loop",
+          "transport.LocalClient", "one call",
+          "transport.link.NettyLoop", "a loop");
+
+  /** Other codecs keep no large buffer, as {@code CodecMemoryTest} shows. */
+  @Test
+  void onlyThreadsOwnSerializers() {
+    assertThat(
+            CLASSES.get(Serializers.class).getConstructorCallsToSelf().stream()
+                .map(call -> call.getOriginOwner().getName())
+                .filter(name -> !name.equals(Serializers.class.getName()))
+                .map(name -> name.replaceAll("^io\\.starling\\.|\\$.*", "")))
+        .as("serializers keep megabytes of buffers; use the loop's, or a ValueCodec")
+        .hasSameElementsAs(SERIALIZER_OWNERS.keySet());
+  }
 
   @Test
   void onlyOneFunctionCombinesGrantsAndDenials() {

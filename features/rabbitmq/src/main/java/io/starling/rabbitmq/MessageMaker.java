@@ -39,9 +39,6 @@ final class MessageMaker {
       Set.of(
           "realm", "topic", "publication_id", "ingestion_timestamp", "details", "args", "kwargs");
 
-  /** The codecs keep buffers as large as their largest value, which no budget counts. */
-  private static final int KEPT_BYTES_MAX = 16 << 10;
-
   private static final long PERSISTENT = 2;
   private static final long TRANSIENT = 1;
 
@@ -49,8 +46,8 @@ final class MessageMaker {
   private final Rule.Out entry;
   private final Rule.Template template;
   private final List<String> neededFacts;
-  private PayloadReader payloads = new PayloadReader(Serializers.NESTING_LIMIT);
-  private ValueCodec json = new ValueCodec(SerializerFormat.JSON);
+  private final PayloadReader payloads = new PayloadReader(Serializers.NESTING_LIMIT);
+  private final ValueCodec json = new ValueCodec(SerializerFormat.JSON);
 
   MessageMaker(RuleContext rule, Rule.Out entry) {
     this.rule = rule;
@@ -74,20 +71,6 @@ final class MessageMaker {
    * @throws RuntimeException if the event does not fit the rule
    */
   AmqpMessage message(KeptEvent event, long unixMillis) {
-    boolean isSmall = false;
-    try {
-      AmqpMessage message = convert(event, unixMillis);
-      isSmall = Math.max(event.payload().size(), message.body().length) <= KEPT_BYTES_MAX;
-      return message;
-    } finally {
-      if (!isSmall) {
-        payloads = new PayloadReader(Serializers.NESTING_LIMIT);
-        json = new ValueCodec(SerializerFormat.JSON);
-      }
-    }
-  }
-
-  private AmqpMessage convert(KeptEvent event, long unixMillis) {
     ValueBound memory = new ValueBound(rule.memory().itemLimit());
     Map<String, @Nullable Object> facts = new HashMap<>();
     neededFacts.forEach(name -> facts.put(name, fact(name, event, unixMillis, memory)));

@@ -21,8 +21,8 @@ import io.starling.wamp.message.EncodedMessage;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
-import io.starling.wamp.serializer.Serializer;
 import io.starling.wamp.serializer.Serializers;
+import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +43,8 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
   private static final String URL = "inner:router";
 
   /** Parses small errors, in any format. */
-  private final Serializer parser = new Serializers().of(SerializerFormat.JSON);
+  private final io.starling.wamp.serializer.PayloadReader parser =
+      new io.starling.wamp.serializer.PayloadReader(Serializers.NESTING_LIMIT);
 
   private final PayloadReader reader = new OpaquePayloads(this);
 
@@ -164,12 +165,12 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
 
   @Override
   public List<Object> args(Payload payload) {
-    return Collections.unmodifiableList(parser.args(payload));
+    return Collections.unmodifiableList(parser.args(payload, new ValueBound()));
   }
 
   @Override
   public Map<String, Object> kwargs(Payload payload) {
-    return Collections.unmodifiableMap(parser.kwargs(payload));
+    return Collections.unmodifiableMap(parser.kwargs(payload, new ValueBound()));
   }
 
   // ------------------------------------------------------------------------------ what the router

@@ -117,7 +117,6 @@ final class WorkerAnswers implements Consumer<Message> {
   }
 
   private Signal progress(Payload payload) {
-    // A reader keeps a copy of its largest input, so an attempt must not keep a reader.
     PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
     TaskProgress progress = TaskProgress.of(payload, reader);
     byte[] checkpoint =

@@ -6,6 +6,7 @@ import io.starling.router.port.SharedFrames;
 import io.starling.wamp.message.EncodedMessage;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.serializer.Serializer;
 import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.serializer.UnrepresentableException;
 import org.jspecify.annotations.Nullable;
@@ -48,17 +49,22 @@ final class Encoder {
         : frames.onHeap().computeIfAbsent(format, _ -> encode(message, format));
   }
 
-  private EncodedMessage encode(Message message, SerializerFormat format) {
+  /** Returns this loop's serializer. */
+  Serializer serializer(SerializerFormat format) {
     Serializers present = serializers;
     if (present == null) {
       present = new Serializers(Serializers.NESTING_LIMIT, onRounded);
       serializers = present;
     }
+    return present.of(format);
+  }
+
+  private EncodedMessage encode(Message message, SerializerFormat format) {
     if (scratch.capacity() == 0 || scratch.capacity() > SCRATCH_MAX) {
       scratch = Unpooled.buffer();
     }
     scratch.clear();
-    present.of(format).write(message, scratch);
+    serializer(format).write(message, scratch);
     return new EncodedMessage(message.type(), format, scratch);
   }
 }

@@ -18,7 +18,6 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Serializer;
-import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.serializer.UnrepresentableException;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -59,7 +58,7 @@ final class RelayedLink implements Link {
     this.sessions = sessions;
     this.format =
         Objects.requireNonNull(SerializerFormat.ofRawSocketId((int) number(opened.get(0))));
-    this.serializer = new Serializers().of(format);
+    this.serializer = sessions.encoder().serializer(format);
     this.messageSizeMax = (int) number(opened.get(1));
     this.connection =
         sessions.connect(

@@ -29,7 +29,7 @@ final class EnvelopeSerializer implements Serializer {
     this.format = format;
     this.payloads = payloads;
     documents = new PayloadReader(nestingMax);
-    reader = new MessageReader(Formats.reader(format, nestingMax), uris);
+    reader = new MessageReader(Formats.reader(format, nestingMax).keepsLargeCopies(), uris);
     TokenWriter tokens = Formats.writer(format);
     writer = new MessageWriter(tokens, new PayloadWriter(tokens, payloads, onRounded));
   }

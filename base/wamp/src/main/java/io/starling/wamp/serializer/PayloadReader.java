@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +22,13 @@ import org.jspecify.annotations.Nullable;
  * memory argument: a reservation from the node's budget, or a {@link ValueBound} if the values are
  * dropped at once.
  *
+ * <p>A reader keeps only a few KiB between calls, however large its payloads were.
+ *
  * <p>Threads: belongs to one thread.
  */
 public final class PayloadReader {
 
-  private final int nestingMax;
+  private final Function<SerializerFormat, TokenReader> newReader;
   private final Map<SerializerFormat, TokenReader> readers = new EnumMap<>(SerializerFormat.class);
 
   /**
@@ -34,12 +37,21 @@ public final class PayloadReader {
    * @param nestingMax the deepest nesting of lists and dicts accepted
    */
   public PayloadReader(int nestingMax) {
-    this.nestingMax = nestingMax;
+    this(format -> Formats.reader(format, nestingMax));
+  }
+
+  private PayloadReader(Function<SerializerFormat, TokenReader> newReader) {
+    this.newReader = newReader;
+  }
+
+  /** Returns a reader for a thread's {@link Serializers}. */
+  static PayloadReader keepingLargeCopies(int nestingMax) {
+    return new PayloadReader(format -> Formats.reader(format, nestingMax).keepsLargeCopies());
   }
 
   /** Returns a reader that is not used for messages. */
   TokenReader reader(SerializerFormat format) {
-    return readers.computeIfAbsent(format, f -> Formats.reader(f, nestingMax));
+    return readers.computeIfAbsent(format, newReader);
   }
 
   /**

@@ -6,7 +6,8 @@ import io.starling.wamp.uri.UriCache;
 /**
  * The serializers of one thread, one per format, sharing a cache of URIs.
  *
- * <p>Belongs to one thread, like its serializers.
+ * <p>Belongs to one thread, like its serializers. They keep megabytes of buffers, so only a thread
+ * may own them, and never a realm, a session or a rule.
  */
 public final class Serializers {
 
@@ -49,7 +50,7 @@ public final class Serializers {
           "nestingMax " + nestingMax + " is not in 2.." + NESTING_LIMIT);
     }
     UriCache uris = new UriCache(URI_CACHE_CAPACITY);
-    PayloadReader payloads = new PayloadReader(NESTING_LIMIT);
+    PayloadReader payloads = PayloadReader.keepingLargeCopies(NESTING_LIMIT);
     json = new EnvelopeSerializer(SerializerFormat.JSON, nestingMax, uris, payloads, onRounded);
     msgpack =
         new EnvelopeSerializer(SerializerFormat.MSGPACK, nestingMax, uris, payloads, onRounded);

@@ -34,7 +34,11 @@ abstract class TokenReader {
   static final int DIGITS_MAX = 1000;
 
   private static final byte[] NOTHING = {};
-  private static final int SCRATCH_KEPT_MAX = 2 << 20;
+
+  /** What a reader keeps of its copy, unless it {@link #keepsLargeCopies}. */
+  static final int SMALL_BYTES = 4 << 10;
+
+  private static final int LARGE_BYTES = 2 << 20;
 
   /** More than this is copied piece by piece; less stays in the processor's cache. */
   static final int LONG = 128 << 10;
@@ -94,12 +98,19 @@ abstract class TokenReader {
   private int shift;
   private int start;
   private byte[] scratch = NOTHING;
+  private int scratchMax = SMALL_BYTES;
 
   TokenReader(SerializerFormat format, int nestingMax, Scanner scanner) {
     this.format = format;
     this.scanner = scanner;
     this.nestingMax = nestingMax;
     this.left = new int[nestingMax + 1];
+  }
+
+  /** Saves an allocation for each large input. Only a thread's own reader can afford the memory. */
+  final TokenReader keepsLargeCopies() {
+    scratchMax = LARGE_BYTES;
+    return this;
   }
 
   /** Starts reading a part of a buffer; {@link #end()} must follow. */
@@ -167,7 +178,7 @@ abstract class TokenReader {
     if (length <= scratch.length) {
       return scratch;
     }
-    if (length > SCRATCH_KEPT_MAX) {
+    if (length > scratchMax) {
       return new byte[length];
     }
     scratch = new byte[Math.max(1024, Integer.highestOneBit(length - 1) << 1)];

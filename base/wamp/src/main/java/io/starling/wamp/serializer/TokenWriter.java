@@ -40,7 +40,12 @@ abstract class TokenWriter {
   /** Forgets what was written. */
   void clear() {
     length = 0;
-    if (bytes.length > KEPT_MAX) {
+    shrink(KEPT_MAX);
+  }
+
+  /** Drops the array, with what was written, if it has grown beyond a size. */
+  final void shrink(int keptMax) {
+    if (bytes.length > keptMax) {
       bytes = new byte[INITIAL];
     }
   }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Single application values in one format, for what is no message of WAMP, such as the records of
  * other systems. See {@link io.starling.wamp.message.ValuePayload} for the types of values.
  *
+ * <p>A codec keeps only a few KiB between calls, however large its values were.
+ *
  * <p>Threads: belongs to one thread.
  */
 public final class ValueCodec {
@@ -46,8 +48,12 @@ public final class ValueCodec {
    */
   public byte[] write(@Nullable Object value) {
     out.clear();
-    writer.value(value);
-    return Arrays.copyOf(out.bytes, out.length);
+    try {
+      writer.value(value);
+      return Arrays.copyOf(out.bytes, out.length);
+    } finally {
+      out.shrink(TokenReader.SMALL_BYTES);
+    }
   }
 
   /**
