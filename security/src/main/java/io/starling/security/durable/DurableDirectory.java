@@ -260,7 +260,7 @@ public final class DurableDirectory implements Changes {
       T result = change.apply(draft, proposal);
       StoreQuota enforced = quota;
       if (enforced != null && Changer.present() != null && proposal.changesDefinitions()) {
-        enforced.checkHistories(directory, draft);
+        enforced.checkCounts(directory, draft);
       }
       return result;
     } finally {

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses changes that would make the store use more memory than {@link StoreLimits} allow.
+ * Refuses changes that would make the store use more memory than {@link StoreLimits} allow, or than
+ * the heap can spare.
  *
  * <p>The quota refuses only growth that a client asks for: changes made by a session, and entries
  * that expire, such as refresh tokens. The configuration, the node's own progress records and
@@ -32,11 +33,16 @@ public final class StoreQuota {
   private static final int WARNING_PERCENT = 90;
   private static final int SMALL_CHANGE_BYTES = 16 << 10;
 
+  /** What an idle realm takes of the heap, mostly outside the store. */
+  private static final int REALM_BYTES = 20 << 10;
+
+  private final NodeMemory node;
   private final StoreLimits limits;
   private final StoreUsage usage;
   private final NodeMemory.Pool pool;
 
   StoreQuota(Store store, StoreLimits limits, NodeMemory node) {
+    this.node = node;
     this.limits = limits.ofHeap();
     this.pool = node.addPool("store", this.limits.total());
     this.usage = StoreUsage.of(store, pool);
@@ -53,6 +59,11 @@ public final class StoreQuota {
     if (proposal.isDeletion() || !(isOfSession || proposal.hasExpiringEntries())) {
       return;
     }
+    if (node.isShort() && addsLastingEntry(proposal, transaction)) {
+      throw new QuotaExceeded(
+          "the node is low on memory, and stores no new object; try again later, delete what you do"
+              + " not need, or raise the heap size");
+    }
     Map<String, Size> growth = growth(proposal, transaction);
     if (refusal(growth) != null) {
       usage.recountTombstones();
@@ -63,9 +74,23 @@ public final class StoreQuota {
     }
   }
 
-  /** Checks the number of histories after a session's change. */
-  void checkHistories(SecurityDirectory before, SecurityDirectory after) {
+  /** Checks the numbers of realms and histories after a session's change. */
+  void checkCounts(SecurityDirectory before, SecurityDirectory after) {
+    long realmsMax = node.heap() / 2 / REALM_BYTES;
+    if (after.realms().size() > Math.max(realmsMax, before.realms().size())) {
+      throw new QuotaExceeded(
+          "the heap has room for " + realmsMax + " realms; delete a realm, or raise the heap size");
+    }
     limits.histories().check(before, after);
+  }
+
+  private static boolean addsLastingEntry(Proposal proposal, Transaction transaction) {
+    View seen = proposal.seen();
+    return transaction.outcome(seen).entrySet().stream()
+        .filter(entry -> sizeOf(entry.getKey(), entry.getValue()) > 0)
+        .map(Map.Entry::getKey)
+        .anyMatch(
+            key -> seen.get(key) == null && proposal.isMetered(key) && !proposal.expires(key));
   }
 
   private Map<String, Size> growth(Proposal proposal, Transaction transaction) {

@@ -9,6 +9,8 @@ import io.starling.security.directory.Changer;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
 import io.starling.security.document.RealmDocuments.Document;
+import io.starling.security.model.RealmContent;
+import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
 import io.starling.security.token.SecretStore;
 import io.starling.store.Key;
@@ -40,6 +42,7 @@ class StoreQuotaTest {
   private static final Map<String, Object> NOTE = Map.of("note", "x".repeat(10_000));
 
   private final SecurityDirectory directory = new SecurityDirectory();
+  private final NodeMemory node = new NodeMemory(Runtime.getRuntime().maxMemory());
   private Store store;
   private DurableDirectory durable;
   private StoreQuota quota;
@@ -53,10 +56,7 @@ class StoreQuotaTest {
       Document document = new Document(Map.of("uri", realm.text()), RealmSettings.lenient(realm));
       durable.declare(RealmDocuments.read(List.of(document), (_, _) -> List.of()).realms());
     }
-    quota =
-        durable.limit(
-            new StoreLimits(PER_REALM, 150_000, new HistoryLimits(10, 10)),
-            new NodeMemory(Runtime.getRuntime().maxMemory()));
+    quota = durable.limit(new StoreLimits(PER_REALM, 150_000, new HistoryLimits(10, 10)), node);
   }
 
   @AfterEach
@@ -113,6 +113,39 @@ class StoreQuotaTest {
     addUsers(SHOP, 3);
 
     assertThatThrownBy(() -> addUsers(HOME, 3)).hasMessageContaining("limits.store-size");
+  }
+
+  @Test
+  void aNodeThatIsLowOnMemoryRefusesOnlyNewObjectsFromSessions() {
+    inSession(draft -> draft.putUser(SHOP, User.of("ann")));
+    node.setShort(true);
+
+    assertThatThrownBy(() -> inSession(draft -> draft.putUser(SHOP, User.of("bob"))))
+        .isInstanceOf(QuotaExceeded.class)
+        .hasMessageContaining("low on memory");
+    inSession(draft -> draft.putUser(SHOP, user("ann", Map.of("a", "b")).withEnabled(false)));
+    Changer.as(1, () -> put("ticket", "t", "{}", Instant.now().plusSeconds(60)));
+    durable.run(draft -> draft.putUser(SHOP, User.of("configured")));
+
+    node.setShort(false);
+    inSession(draft -> draft.putUser(SHOP, User.of("bob")));
+  }
+
+  @Test
+  void realmsTakeAtMostHalfOfTheHeap() {
+    durable.limit(
+        new StoreLimits(PER_REALM, 150_000, new HistoryLimits(10, 10)), new NodeMemory(128 << 10));
+    inSession(draft -> draft.merge(RealmContent.empty(RealmDefinition.of(Uri.of("com.third")))));
+
+    assertThatThrownBy(
+            () ->
+                inSession(
+                    it -> it.merge(RealmContent.empty(RealmDefinition.of(Uri.of("com.more"))))))
+        .isInstanceOf(QuotaExceeded.class)
+        .hasMessageContaining("room for 3 realms");
+    durable.run(
+        draft -> draft.merge(RealmContent.empty(RealmDefinition.of(Uri.of("com.configured")))));
+    inSession(draft -> draft.putUser(SHOP, User.of("ann")));
   }
 
   @Test
