@@ -121,6 +121,8 @@ class ProcedureArgumentsTest {
                   TestNode.outcome(shop.root, "starling.group.update", "shop", "one", deep),
                   TestNode.outcome(shop.root, "starling.user.update", "shop", "one", deep)))
           .allMatch(it -> it.contains("64 levels"));
+      assertThat(TestNode.outcome(shop.root, "starling.user.get", "shop", "x".repeat(65_536)))
+          .contains("name: longer than 65535 characters");
       assertThat(
               TestNode.outcome(
                   shop.root, "starling.consumer.seek", "shop", "one", "+999999999-12-31T23:59:59Z"))

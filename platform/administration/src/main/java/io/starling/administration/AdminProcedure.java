@@ -190,6 +190,14 @@ public final class AdminProcedure {
     }
   }
 
+  /** Refuses a call with an argument that exceeds its declared limit. */
+  void checkSizes(AdminCall call) {
+    for (int i = 0; i < arguments.size(); i++) {
+      arguments.get(i).checkSize(call.has(i) ? call.value(i) : null);
+    }
+    keywords.forEach(keyword -> keyword.checkSize(call.call().kwargs().get(keyword.name())));
+  }
+
   /** Says that the master realm must name a realm, which could be mistaken for an argument. */
   public AdminProcedure withNamedRealm() {
     needsNamedRealm = true;

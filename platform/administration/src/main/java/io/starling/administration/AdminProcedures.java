@@ -381,6 +381,7 @@ public final class AdminProcedures implements Services {
     boolean isWaiting = !hasJoined.getAsBoolean();
     try {
       AdminCall admitted = admitted(named.procedure, call);
+      named.procedure.checkSizes(admitted);
       admitted.invokeWith(this);
       acting.begins(admitted);
       if (named.isAlias) {

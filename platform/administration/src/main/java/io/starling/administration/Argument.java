@@ -1,12 +1,15 @@
 package io.starling.administration;
 
+import io.starling.router.port.ArgumentLimit;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An argument of a procedure, by its place or by its name.
  *
  * @param name also in the query and the body of HTTP requests
  * @param isOptional whether it may be missing; keyword arguments always may
  */
-public record Argument(String name, Kind kind, boolean isOptional) {
+public record Argument(String name, Kind kind, boolean isOptional, ArgumentLimit limit) {
 
   /** What an argument is. */
   public enum Kind {
@@ -30,53 +33,70 @@ public record Argument(String name, Kind kind, boolean isOptional) {
     DOCUMENT
   }
 
+  private Argument(String name, Kind kind) {
+    this(name, kind, false, kind == Kind.DOCUMENT ? ArgumentLimit.NONE : ArgumentLimit.DEFAULT);
+  }
+
   /** Returns an argument that is a string. */
   public static Argument text(String name) {
-    return new Argument(name, Kind.TEXT, false);
+    return new Argument(name, Kind.TEXT);
   }
 
   /** Returns an argument that is an integer. */
   public static Argument number(String name) {
-    return new Argument(name, Kind.NUMBER, false);
+    return new Argument(name, Kind.NUMBER);
   }
 
   /** Returns an argument for {@link AdminCall#secondsKeyword}. */
   public static Argument duration(String name) {
-    return new Argument(name, Kind.DURATION, false);
+    return new Argument(name, Kind.DURATION);
   }
 
   /** Returns an argument for {@link AdminCall#instantKeyword}. */
   public static Argument instant(String name) {
-    return new Argument(name, Kind.INSTANT, false);
+    return new Argument(name, Kind.INSTANT);
   }
 
   /** Returns an argument for {@link AdminCall#unixMillisKeyword}. */
   public static Argument unixMillis(String name) {
-    return new Argument(name, Kind.UNIX_MILLIS, false);
+    return new Argument(name, Kind.UNIX_MILLIS);
   }
 
   /** Returns an argument that is true or false. */
   public static Argument flag(String name) {
-    return new Argument(name, Kind.FLAG, false);
+    return new Argument(name, Kind.FLAG);
   }
 
   /** Returns an argument that is a list. */
   public static Argument array(String name) {
-    return new Argument(name, Kind.ARRAY, false);
+    return new Argument(name, Kind.ARRAY);
   }
 
   /** Returns an argument that is an object. */
   public static Argument object(String name) {
-    return new Argument(name, Kind.OBJECT, false);
+    return new Argument(name, Kind.OBJECT);
   }
 
   /** Returns an argument that is an object or its text. */
   public static Argument document(String name) {
-    return new Argument(name, Kind.DOCUMENT, false);
+    return new Argument(name, Kind.DOCUMENT);
   }
 
   /** Returns the same, which may be missing. */
   public Argument optional() {
-    return new Argument(name, kind, true);
+    return new Argument(name, kind, true, limit);
+  }
+
+  /** Returns this argument with another maximum size. */
+  public Argument limitedTo(ArgumentLimit other) {
+    return new Argument(name, kind, isOptional, other);
+  }
+
+  /** Refuses a value that is too large. */
+  void checkSize(@Nullable Object value) {
+    String excess = limit.excess(value);
+    if (excess != null) {
+      throw AdminException.invalid(name + ": " + excess);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.router.meta;
 
+import io.starling.router.port.ArgumentLimit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,8 @@ public enum Argument {
       return value instanceof List<?> list && list.stream().allMatch(String.class::isInstance);
     }
   },
-  /** A list of any values. */
-  LIST("a list") {
+  /** A list of any values, which is passed on as a payload. */
+  LIST("a list", ArgumentLimit.NONE) {
     @Override
     boolean accepts(Object value) {
       return value instanceof List;
@@ -43,18 +44,26 @@ public enum Argument {
   };
 
   private final String text;
+  private final ArgumentLimit limit;
 
   Argument(String text) {
+    this(text, ArgumentLimit.DEFAULT);
+  }
+
+  Argument(String text, ArgumentLimit limit) {
     this.text = text;
+    this.limit = limit;
   }
 
   abstract boolean accepts(Object value);
 
   /** Returns what is wrong with a value, or null when it is of this kind. */
   @Nullable String mismatch(int index, @Nullable Object value) {
-    return value != null && accepts(value)
-        ? null
-        : "argument " + index + ": expected " + text + ", found " + kindOf(value);
+    String problem =
+        value != null && accepts(value)
+            ? limit.excess(value)
+            : "expected " + text + ", found " + kindOf(value);
+    return problem == null ? null : "argument " + index + ": " + problem;
   }
 
   static String kindOf(@Nullable Object value) {

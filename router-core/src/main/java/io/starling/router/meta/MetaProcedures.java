@@ -54,8 +54,13 @@ public final class MetaProcedures {
   /** A procedure without a signature checks its own arguments. */
   private record Entry(
       @Nullable Signature signature, ScatterGather spread, MetaProcedure procedure) {
-    List<@Nullable Object> check(List<@Nullable Object> args, Uri realm) {
-      return signature == null ? args : signature.check(args, realm.text());
+    List<@Nullable Object> check(
+        List<@Nullable Object> args, Map<String, @Nullable Object> kwargs, Uri realm) {
+      if (signature == null) {
+        return args;
+      }
+      signature.checkSizes(kwargs);
+      return signature.check(args, realm.text());
     }
   }
 
@@ -205,8 +210,9 @@ public final class MetaProcedures {
       Entry entry = find(caller, request.procedure());
       if (entry != null) {
         ValueBound bound = new ValueBound();
-        List<@Nullable Object> args = entry.check(reader.args(request.payload(), bound), realm);
+        List<@Nullable Object> given = reader.args(request.payload(), bound);
         Map<String, @Nullable Object> kwargs = reader.kwargs(request.payload(), bound);
+        List<@Nullable Object> args = entry.check(given, kwargs, realm);
         if (entry.signature != null) {
           entry.signature.checkKeywords(kwargs.keySet());
         }
@@ -271,7 +277,7 @@ public final class MetaProcedures {
         request.handle(args, kwargs, call, answers::result);
       } else {
         entry.procedure.handle(
-            new MetaCall(asker, procedure, entry.check(args, realm), kwargs, answers));
+            new MetaCall(asker, procedure, entry.check(args, kwargs, realm), kwargs, answers));
       }
     } catch (Refusal refusal) {
       answers.error(refusal.error(), refusal.payload());

@@ -1,7 +1,9 @@
 package io.starling.router.meta;
 
+import io.starling.router.port.ArgumentLimit;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -11,9 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param required the arguments that must be there
  * @param optional the arguments that may follow
  * @param keywords the only keywords that a caller may pass; null if unknown ones are ignored
+ * @param keywordLimits the keywords whose limit is not {@link ArgumentLimit#DEFAULT}
  */
 public record Signature(
-    List<Argument> required, List<Argument> optional, @Nullable List<String> keywords) {
+    List<Argument> required,
+    List<Argument> optional,
+    @Nullable List<String> keywords,
+    Map<String, ArgumentLimit> keywordLimits) {
 
   /** No arguments. */
   public static final Signature NONE = of();
@@ -25,12 +31,12 @@ public record Signature(
 
   /** Returns a signature of arguments that must be there. */
   public static Signature of(Argument... required) {
-    return new Signature(List.of(required), List.of(), null);
+    return new Signature(List.of(required), List.of(), null, Map.of());
   }
 
   /** Returns this signature with arguments that may be left out. */
   public Signature optionally(Argument... more) {
-    return new Signature(required, List.of(more), keywords);
+    return new Signature(required, List.of(more), keywords, keywordLimits);
   }
 
   /**
@@ -38,7 +44,24 @@ public record Signature(
    * needs this, because a caller may rely on a keyword such as {@code dry_run}.
    */
   public Signature onlyKeywords(String... known) {
-    return new Signature(required, optional, List.of(known));
+    return new Signature(required, optional, List.of(known), keywordLimits);
+  }
+
+  /** Returns this signature with other limits for some keywords. */
+  public Signature limiting(Map<String, ArgumentLimit> limits) {
+    return new Signature(required, optional, keywords, limits);
+  }
+
+  /** Throws a {@link Refusal} for a keyword whose value is too large. */
+  void checkSizes(Map<String, @Nullable Object> kwargs) {
+    kwargs.forEach(
+        (name, value) -> {
+          String excess = keywordLimits.getOrDefault(name, ArgumentLimit.DEFAULT).excess(value);
+          if (excess != null) {
+            throw Refusal.invalidArgument(
+                (name.length() <= SHOWN_NAME_MAX ? name : "a keyword") + ": " + excess);
+          }
+        });
   }
 
   /** Throws a {@link Refusal} for a keyword that {@link #onlyKeywords} has excluded. */

@@ -11,6 +11,7 @@ import io.starling.router.meta.Page;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.ScatterGather;
 import io.starling.router.meta.Signature;
+import io.starling.router.port.ArgumentLimit;
 import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.realm.Rules;
@@ -39,7 +40,10 @@ final class SessionMeta {
   private static final Signature ID = Signature.of(Argument.ID);
   private static final ScatterGather FIRST = new ScatterGather.Home(0);
   private static final Signature ROLES = Signature.NONE.optionally(Argument.TEXTS);
-  private static final String[] FAREWELL = {"reason", "message"};
+
+  /** Each closed session gets its own copy of the message. */
+  private static final Map<String, ArgumentLimit> FAREWELL_LIMITS =
+      Map.of("message", ArgumentLimit.ofCharacters(1024));
 
   /** What the router knows by itself and nobody may change. */
   private static final Set<String> FIXED_DETAILS =
@@ -65,10 +69,10 @@ final class SessionMeta {
     procedures.add(BuiltInProcedure.SESSION_COUNT, ROLES, ScatterGather.SUM, this::count);
     procedures.add(BuiltInProcedure.SESSION_LIST, ROLES, ScatterGather.IDS, this::list);
     procedures.add(BuiltInProcedure.SESSION_GET, ID, FIRST, this::get);
-    procedures.add(BuiltInProcedure.SESSION_KILL, ID.onlyKeywords(FAREWELL), FIRST, this::kill);
+    procedures.add(BuiltInProcedure.SESSION_KILL, withFarewell(ID), FIRST, this::kill);
     procedures.add(
         BuiltInProcedure.SESSION_KILL_BY_AUTHID,
-        Signature.of(Argument.TEXT).onlyKeywords(FAREWELL),
+        withFarewell(Signature.of(Argument.TEXT)),
         ScatterGather.IDS,
         call -> {
           String authid = call.text(0);
@@ -76,7 +80,7 @@ final class SessionMeta {
         });
     procedures.add(
         BuiltInProcedure.SESSION_KILL_BY_AUTHROLE,
-        Signature.of(Argument.TEXT).onlyKeywords(FAREWELL),
+        withFarewell(Signature.of(Argument.TEXT)),
         ScatterGather.SUM,
         call -> {
           String role = call.text(0);
@@ -90,7 +94,7 @@ final class SessionMeta {
         });
     procedures.add(
         BuiltInProcedure.SESSION_KILL_ALL,
-        Signature.NONE.onlyKeywords(FAREWELL),
+        withFarewell(Signature.NONE),
         ScatterGather.SUM,
         this::killAll);
     procedures.add(
@@ -98,6 +102,10 @@ final class SessionMeta {
         Signature.of(Argument.ID, Argument.DICT).onlyKeywords(),
         FIRST,
         this::modifyDetails);
+  }
+
+  private static Signature withFarewell(Signature signature) {
+    return signature.onlyKeywords("reason", "message").limiting(FAREWELL_LIMITS);
   }
 
   // ------------------------------------------------------------------------------- telling

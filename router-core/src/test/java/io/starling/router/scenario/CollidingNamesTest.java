@@ -23,7 +23,7 @@ class CollidingNamesTest {
         """
         A joins realm1 as a/user
         A -> [48, 1, {}, 'wamp.session.count', [['user', %s]]]
-        A <- [50, 1, {}, [1]]
+        A <- [8, 48, 1, {}, 'wamp.error.invalid_argument', ...]
         """
             .formatted(names("'%s'")));
   }

@@ -600,4 +600,27 @@ class MetaScenarioTest extends ScenarioTest {
         A <- [8, 48, 1, {}, 'wamp.error.feature_not_supported', ...]
         """);
   }
+
+  @Test
+  void longTextsAndListsAreRefusedBeforeAnythingHappens() {
+    play(
+        """
+        A joins realm1 as al/staff
+        B joins
+        B -> [48, 1, {}, 'wamp.session.kill_by_authid', ['al'], {'message': '%s'}]
+        B <- [8, 48, 1, {}, 'wamp.error.invalid_argument', ['message: longer than 1024 characters']]
+        B -> [48, 2, {}, 'wamp.session.kill_by_authid', ['%s']]
+        B <- [8, 48, 2, {}, 'wamp.error.invalid_argument', ['argument 0: longer than 65535 characters']]
+        B -> [48, 3, {}, 'wamp.session.list', [], {'authid': '%2$s'}]
+        B <- [8, 48, 3, {}, 'wamp.error.invalid_argument', ['authid: longer than 65535 characters']]
+        B -> [48, 4, {}, 'wamp.session.count', [[%s 'staff']]]
+        B <- [8, 48, 4, {}, 'wamp.error.invalid_argument', ['argument 0: more than 10000 items']]
+        B -> [48, 5, {}, 'wamp.session.count', [['staff', '%2$s']]]
+        B <- [8, 48, 5, {}, 'wamp.error.invalid_argument', ['argument 0: longer than 65535 characters']]
+        B -> [48, 6, {}, 'wamp.session.kill_by_authid', ['al'], {'message': 'bye'}]
+        B <- [50, 6, {}, [[$A]]]
+        A <- [6, {'message': 'bye'}, 'wamp.close.killed']
+        """
+            .formatted("x".repeat(1025), "x".repeat(65_536), "'x',".repeat(10_000)));
+  }
 }

@@ -17,6 +17,7 @@ import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.SessionEnded;
 import io.starling.kit.session.UserSession;
 import io.starling.node.storage.Administration;
+import io.starling.router.port.ArgumentLimit;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
@@ -79,11 +80,11 @@ final class TryProcedures {
     return List.of(
         declare("try.call", "procedure", this::call)
             .returns("Outcome {error?: string, args: any[], kwargs: {*: any}}")
-            .keywords(array("args"), object("kwargs"))
+            .keywords(array("args").limitedTo(ArgumentLimit.NONE), object("kwargs"))
             .audited("try.called"),
         declare("try.publish", "topic", TryProcedures::publish)
             .returns("Outcome")
-            .keywords(array("args"), object("kwargs"), flag("retain"))
+            .keywords(array("args").limitedTo(ArgumentLimit.NONE), object("kwargs"), flag("retain"))
             .audited("try.published"),
         declare("try.subscribe", "topic", this::subscribe)
             .returns("Outcome | null")
