@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../schemas/realm.json
 uri: delivery
 event_history:
-  - {uri: delivery.orders., match: prefix, durable: true, time: 30d}
   - {uri: delivery.unpaid, durable: true, time: 30d}
 consumers:
   - name: billing

@@ -1,10 +1,13 @@
 package io.starling.administration;
 
+import io.starling.router.port.HistoryList;
+import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
 import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.RoutingKeys;
 import io.starling.security.model.Group;
+import io.starling.security.model.Histories;
 import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
 import io.starling.wamp.message.Untyped;
@@ -49,6 +52,9 @@ final class PartialDocument {
   /** Groups that stay though all there is to be does not have them. */
   private final Set<String> needed = new TreeSet<>();
 
+  /** The histories that stay although the document's list lacks them. */
+  private final Set<String> unlistedHistories = new TreeSet<>();
+
   PartialDocument(Realm present, Map<String, ? extends @Nullable Object> document) {
     this.present = present;
     this.document = document;
@@ -62,10 +68,53 @@ final class PartialDocument {
       // One by one: those that are not said stay, null takes one back.
       changes.put(LIMITS, changed(form.get(LIMITS), some));
     }
+    if (changes.get(HISTORIES) instanceof List<?> listed) {
+      changes.put(HISTORIES, overHistories(listed));
+    }
     return ObjectForms.changed(form, changes, "uri");
   }
 
-  /** Returns the document; histories stay without their key, and go by null as by an empty list. */
+  /** The listed entries come first, so that an error has the index of its entry. */
+  private List<@Nullable Object> overHistories(List<?> listed) {
+    HistoryList stored = present.definition().histories();
+    Map<String, HistorySettings> unlisted = Histories.byName(stored);
+    List<@Nullable Object> all = new ArrayList<>();
+    for (Object entry : listed) {
+      HistorySettings said = ObjectForms.partialHistory(entry);
+      HistorySettings before =
+          said == null ? null : unlisted.remove(Histories.name(said.match(), said.uri()));
+      all.add(said == null || before == null ? entry : over(before, said, Untyped.dict(entry)));
+    }
+    unlisted.values().forEach(history -> all.add(ObjectForms.history(history)));
+    unlistedHistories.addAll(unlisted.keySet());
+    return all;
+  }
+
+  private Map<String, Object> over(
+      HistorySettings before, HistorySettings said, Map<String, @Nullable Object> entry) {
+    Map<String, Object> merged = ObjectForms.changedHistory(before, said, entry);
+    Map<String, Object> alone = ObjectForms.history(said);
+    merged.forEach(
+        (key, value) -> {
+          if (!entry.containsKey(key) && !value.equals(alone.get(key))) {
+            keep(key, "the history " + Histories.name(said.match(), said.uri()));
+          }
+        });
+    return merged;
+  }
+
+  /** Returns a warning about the histories that the document's list lacks; null for none. */
+  @Nullable DocumentProblem keptHistories() {
+    return unlistedHistories.isEmpty()
+        ? null
+        : new DocumentProblem(
+            present.uri().text(),
+            "keeps histories that the document does not list: "
+                + some(unlistedHistories)
+                + ". To remove them, use the prune option");
+  }
+
+  /** Returns the document; for histories, null is an empty list. */
   private Map<String, @Nullable Object> said() {
     Map<String, @Nullable Object> said = new LinkedHashMap<>(document);
     if (said.containsKey(HISTORIES)) {

@@ -252,9 +252,8 @@ class HistoryProceduresTest {
     Map<String, @Nullable Object> other = dict("uri", SHOP);
     assertThat(master("realm.diff", other).toString()).isEqualTo("[]");
     other.put("event_history", List.of(dict("uri", "com.b")));
-    assertThat(master("realm.apply", other).toString())
-        .contains("kind=history", "exact com.a", "exact com.b");
-    assertThat(histories()).extracting(it -> it.uri().text()).containsExactly("com.b");
+    assertThat(master("realm.apply", other).toString()).contains("kind=history", "exact com.b");
+    assertThat(histories()).extracting(it -> it.uri().text()).containsExactly("com.a", "com.b");
 
     other.put("event_history", List.of(dict("uri", "com.b"), dict("uri", "com.c", "size", 1L)));
     assertThat(master("realm.apply", other).toString())
@@ -262,7 +261,7 @@ class HistoryProceduresTest {
         .contains("event_history[1].size");
     other.put("event_history", null);
     master("realm.update", SHOP, other);
-    assertThat(histories()).isEmpty();
+    assertThat(histories()).hasSize(2);
   }
 
   private Object master(String procedure, Object... args) {

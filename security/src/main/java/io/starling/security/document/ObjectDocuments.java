@@ -8,7 +8,6 @@ import io.starling.security.model.Group;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
 import io.starling.settings.binding.Location;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -124,11 +123,7 @@ public final class ObjectDocuments {
     if (present == null) {
       return read(document, HistoryDocument::read);
     }
-    Map<String, Object> form = new LinkedHashMap<>(ObjectForms.history(present));
-    if (document.containsKey("durable") && said.durable() != present.durable()) {
-      form.keySet().removeAll(HistoryDocument.BOUNDS); // Those of memory do not fit a disk.
-    }
-    return read(ObjectForms.changed(form, document, "uri"), HistoryDocument::read);
+    return read(ObjectForms.changedHistory(present, said, document), HistoryDocument::read);
   }
 
   private Names groups() {

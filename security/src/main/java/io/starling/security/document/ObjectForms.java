@@ -84,6 +84,28 @@ public final class ObjectForms {
     return Spelling.export(history);
   }
 
+  /** Reads an entry of {@code event_history} that may omit keys; null if it is invalid. */
+  public static @Nullable HistorySettings partialHistory(@Nullable Object entry) {
+    return HistoryDocument.readPartial(new Problems().locate(entry));
+  }
+
+  /**
+   * Returns a history with the changes of an entry.
+   *
+   * @param said what the entry means by itself
+   */
+  public static Map<String, Object> changedHistory(
+      HistorySettings present,
+      HistorySettings said,
+      Map<String, ? extends @Nullable Object> entry) {
+    Map<String, Object> form = new LinkedHashMap<>(history(present));
+    if (entry.containsKey("durable") && said.durable() != present.durable()) {
+      form.keySet().removeAll(HistoryDocument.BOUNDS); // Those of memory do not fit a disk.
+    }
+    entry.keySet().forEach(key -> form.remove(key.replace('-', '_')));
+    return changed(form, entry, "");
+  }
+
   /**
    * Returns the same for a document of all that a realm has.
    *
