@@ -57,7 +57,7 @@ class BackupLoadTest extends NodeCommands {
     makeShop();
     done("realm", "create", "com.yard");
     String exported = done("export", "--secrets");
-    assertThat(done("backup", "create", "all")).contains("filename   all");
+    assertThat(done("backup", "create", "all")).containsPattern("filename +all");
     assertThat(done("backup", "status", "all"))
         .contains("status   whole", "com.shop, com.yard, realm1, starling.master");
     assertThat(done("backup", "create", "yard", "--realm", "com.yard")).contains("yard");
@@ -73,7 +73,9 @@ class BackupLoadTest extends NodeCommands {
     assertThat(done("backup", "restore", "all")).doesNotContain("com.shop");
 
     done("realm", "delete", "com.shop", "--force");
-    assertThat(done("backup", "restore", "all", "--realm", "com.shop")).contains("add     realm");
+    CommandRun recreated = run("backup", "restore", "all", "--realm", "com.shop");
+    assertThat(recreated.out()).contains("add     realm");
+    assertThat(recreated.err()).contains("events were not restored");
     node.drain();
 
     Path backup = directory.resolve("data/backups/all");
@@ -130,7 +132,7 @@ class BackupLoadTest extends NodeCommands {
 
   @Test
   void aReplacedRealmKeepsItsRetainedEvents() {
-    done("backup", "create", "all");
+    done("backup", "create", "all", "--no-events");
     try (WampClient client = WampClient.connect(url(), "realm1").join()) {
       client.publish(PublishRequest.to(TOPIC).withArgs(1).withRetain().withAcknowledge()).join();
     }
@@ -161,7 +163,7 @@ class BackupLoadTest extends NodeCommands {
       String bridge =
           "{name: b, urls: ['" + url + "'], realms: [{uri: realm1, topics: [{uri: t}]}]}";
       done("bridge", "load", Files.writeString(directory.resolve("b.yaml"), bridge).toString());
-      done("backup", "create", "bridged");
+      done("backup", "create", "bridged", "--no-events");
       stop();
 
       Path data = directory.resolve("data");

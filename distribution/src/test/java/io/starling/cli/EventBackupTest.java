@@ -71,9 +71,8 @@ class EventBackupTest {
       a.publish(PublishRequest.to("com.price").withArgs("retained").withRetain());
       await().atMost(PATIENCE).until(() -> a.done("consumer get shop billing").contains("paused"));
 
-      assertThat(a.run("backup create plain").err())
-          .contains("durable histories: 2, retained events: 1", "--events");
-      assertThat(a.done("backup create all --events"))
+      assertThat(a.done("backup create plain --no-events")).doesNotContain("durable events");
+      assertThat(a.done("backup create all"))
           .containsPattern("durable events +3")
           .containsPattern("retained events +1");
     }
@@ -108,8 +107,7 @@ class EventBackupTest {
       long erased = a.publish(ORDERS, "erased");
       a.publish(ORDERS, "confidential");
       a.done("history erase shop --publication " + erased);
-      a.done("backup create all --events");
-      assertThat(a.run("backup restore all").err()).contains("events were not restored");
+      a.done("backup create all");
       a.stop();
       byte[] bytes = Files.readAllBytes(file);
       Path cut = Files.write(folder.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 9));
@@ -135,7 +133,7 @@ class EventBackupTest {
       b.publish("com.single", "only on b");
       b.stop();
 
-      CommandRun created = a.run("backup create partial --events");
+      CommandRun created = a.run("backup create partial");
       CommandRun status = a.run("backup status partial");
       CommandRun loaded = load(folder.resolve("a/backups/partial"), c);
 
@@ -192,7 +190,7 @@ class EventBackupTest {
         EventNode b = node("b", "")) {
       a.done("policy load shop " + policy);
       a.client().call(start).join();
-      a.done("backup create all --events");
+      a.done("backup create all");
       a.stop();
 
       assertThat(load(file, b).out()).contains("the tasks of shop");

@@ -177,7 +177,7 @@ class NodeRemovalTest {
                 () -> assertThat(a.run("history read shop " + topic).out().lines()).hasSize(3));
       }
       await().until(() -> a.run("cluster safe-to-stop b").code() == ExitCode.DONE);
-      a.with(AllCommands.SET).done("backup create all --events");
+      a.with(AllCommands.SET).done("backup create all");
       for (String name : List.of("b", "c", "d")) {
         await().until(() -> a.run("cluster forget " + name).code() == ExitCode.DONE);
       }

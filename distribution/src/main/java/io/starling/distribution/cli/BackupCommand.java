@@ -43,10 +43,11 @@ final class BackupCommand {
           @Nullable List<String> realms,
       @Option(
               names = "--events",
+              negatable = true,
               description =
-                  "Includes the durable and retained events and the MQTT sessions of the whole"
-                      + " cluster.")
-          boolean events,
+                  "Includes the durable and retained events, tasks and MQTT sessions of the whole"
+                      + " cluster. Default: included.")
+          @Nullable Boolean events,
       @Parameters(
               paramLabel = "NAME",
               arity = "0..1",
@@ -56,7 +57,7 @@ final class BackupCommand {
         "backup.create",
         List.of(
             AdminOptions.given(
-                "filename", name, "realms", realms, "events", events ? true : null)));
+                "filename", name, "realms", realms, "events", !Boolean.FALSE.equals(events))));
   }
 
   @Command(name = "list", description = "Lists the backups of a running node.")

@@ -117,12 +117,12 @@ class RecoveryStepsTest {
       administer("policy load " + realm + " " + file("{name: mail, uri: com.mail, durable: true}"));
       work(realm, "early");
     }
-    administer("backup create nightly --events");
+    administer("backup create nightly");
     work("shop", "late");
     administer("realm delete shop --force");
     work("depot", "late");
 
-    administer("backup create current --events");
+    administer("backup create current");
     stopAll();
     for (int i = 0; i < size; i++) {
       Files.move(data(i), data(i).resolveSibling("old"));

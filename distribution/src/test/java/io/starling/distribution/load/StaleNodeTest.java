@@ -79,7 +79,8 @@ class StaleNodeTest {
     assertThatThrownBy(fleet.cluster::backUp)
         .hasMessageContainingAll("incomplete", "task queue", "retained events", "store changes");
     CallRequest withoutEvents =
-        CallRequest.to("starling.backup.create").withArgs(Map.of("filename", "store"));
+        CallRequest.to("starling.backup.create")
+            .withArgs(Map.of("filename", "store", "events", false));
     assertThat(fleet.cluster.call(fleet.hosts.getFirst(), withoutEvents).kwargs().toString())
         .contains("may be out of date");
     assertThatThrownBy(() -> forget(member, false)).hasMessageContaining("could lose data");

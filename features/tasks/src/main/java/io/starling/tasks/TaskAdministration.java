@@ -139,6 +139,17 @@ final class TaskAdministration {
     return rows;
   }
 
+  /** Returns the number of a realm's tasks, in any state. */
+  long count(Uri realm) {
+    long tasks = 0;
+    for (Object row : (List<?>) Objects.requireNonNull(ask(realm, new Request.Summary()))) {
+      for (Phase phase : Phase.values()) {
+        tasks += ((Map<?, ?>) row).get(phase.label()) instanceof Number some ? some.longValue() : 0;
+      }
+    }
+    return tasks;
+  }
+
   private static AdminProcedure selecting(AdminProcedure procedure) {
     return procedure.keywords(
         text("procedure"),

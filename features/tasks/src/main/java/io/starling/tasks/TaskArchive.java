@@ -43,9 +43,8 @@ final class TaskArchive implements EventArchive {
   }
 
   @Override
-  public List<Count> survey(Collection<Uri> realms) {
-    int queues = in(realms).size();
-    return queues == 0 ? List.of() : List.of(new Count("task queues", queues));
+  public List<String> survey(Uri realm) {
+    return EventArchive.counted(new TaskAdministration(storage).count(realm), "task");
   }
 
   @Override

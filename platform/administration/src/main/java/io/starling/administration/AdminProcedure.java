@@ -281,7 +281,7 @@ public final class AdminProcedure {
     return this;
   }
 
-  /** Says that the configuration limits its duration, so the time limit for HTTP does not apply. */
+  /** Says that it can take long but ends by itself, so the time limit for HTTP does not apply. */
   public AdminProcedure withOwnTimeLimit() {
     limitsItsOwnTime = true;
     return this;

@@ -67,6 +67,7 @@ final class BackupProcedures {
             .accepts("{filename?: string, realms?: string[], events?: boolean}")
             .returns("CreatedBackup {...Backup, *: integer | string}")
             .audited("backup.finished")
+            .withOwnTimeLimit()
             .at("POST /backups", "filename")
             .at("POST /services/create_backup")
             .alsoInBondy("export.create"),
@@ -76,6 +77,7 @@ final class BackupProcedures {
             .at("GET /backups"),
         ofMaster("backup.status", this::status, text("filename"))
             .returns(STATUS_SHAPE)
+            .withOwnTimeLimit()
             .at("GET /backups/{name}")
             .at("GET /services/backup_status")
             .alsoInBondy("export.status"),
@@ -84,6 +86,7 @@ final class BackupProcedures {
             .returns("Difference[]")
             .keywords(number("limit"), flag("force"), flag("dry_run"))
             .tells("backup.restore_finished")
+            .withOwnTimeLimit()
             .at("POST /services/restore_backup"));
   }
 
@@ -101,7 +104,7 @@ final class BackupProcedures {
     }
     try {
       return switch (asked.get(EVENTS)) {
-        case null -> withoutEvents(call, filename(asked), realms);
+        case null -> withEvents(call, filename(asked), realms);
         case Boolean wanted ->
             wanted
                 ? withEvents(call, filename(asked), realms)
@@ -118,19 +121,7 @@ final class BackupProcedures {
   private Object withoutEvents(AdminCall call, @Nullable String filename, List<String> realms)
       throws IOException {
     archive.get().storeGaps().forEach(gap -> call.warn("the backup may be out of date: " + gap));
-    Object view = view(backups.create(filename, realms));
-    List<String> left =
-        archive.get().survey(backups.realms(realms)).stream()
-            .filter(count -> count.number() > 0)
-            .map(count -> count.kind() + ": " + count.number())
-            .toList();
-    if (!left.isEmpty()) {
-      call.warn(
-          "the backup leaves out events ("
-              + String.join(", ", left)
-              + "); add --events to include them");
-    }
-    return view;
+    return view(backups.create(filename, realms));
   }
 
   private Object withEvents(AdminCall call, @Nullable String filename, List<String> realms)
@@ -191,19 +182,24 @@ final class BackupProcedures {
     if (!missing.isEmpty()) {
       throw new AdminException("no_such_realm", "the backup does not contain " + missing);
     }
-    if (backup.hasEvents() && user == null) {
-      call.warn(
-          "events were not restored; to restore them, run 'starling backup load' on a stopped"
-              + " node");
-    }
     Map<Key, Map<String, byte[]>> entries = backup.entries();
     entries.keySet().removeIf(key -> !wanted.isEmpty() && !wanted.contains(key.realm()));
     Restore restore = new Restore(context, call, entries, backup.created(), user);
     call.record("backup", asked);
     List<Map<String, String>> items = new ArrayList<>(run(call, restore));
+    if (backup.hasEvents() && items.stream().anyMatch(BackupProcedures::addsHolderOfEvents)) {
+      call.warn(
+          "events were not restored; to restore them, run 'starling backup load' on a stopped"
+              + " node");
+    }
     entries.keySet().removeIf(key -> !restore.includesDocumentsOf(key.realm()));
     items.addAll(sections.restore(call, entries));
     return context.uploads().first(call.call().session(), items, Pages.limit(call));
+  }
+
+  private static boolean addsHolderOfEvents(Map<String, String> item) {
+    return "add".equals(item.get("action"))
+        && Set.of("realm", "history").contains(item.get("kind"));
   }
 
   private List<Map<String, String>> run(AdminCall call, Restore restore) {

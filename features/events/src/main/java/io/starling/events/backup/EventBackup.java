@@ -43,15 +43,8 @@ public final class EventBackup implements EventArchive {
   }
 
   @Override
-  public List<Count> survey(Collection<Uri> realms) {
-    long histories = realms.stream().mapToInt(realm -> source.histories(realm).size()).sum();
-    return List.of(
-        new Count("durable histories", histories),
-        new Count("retained events", countRetained(realms)));
-  }
-
-  private long countRetained(Collection<Uri> realms) {
-    return realms.stream().mapToLong(source::countRetained).sum();
+  public List<String> survey(Uri realm) {
+    return EventArchive.counted(source.countRetained(realm), "retained event");
   }
 
   @Override
@@ -68,7 +61,7 @@ public final class EventBackup implements EventArchive {
         }
       }
     }
-    long retained = countRetained(realms);
+    long retained = realms.stream().mapToLong(source::countRetained).sum();
     for (Uri realm : realms) {
       source.readRetained(realm, batch -> sink.write(batch.encode()));
     }

@@ -77,13 +77,6 @@ final class SpoolArchive implements EventArchive {
   }
 
   @Override
-  public List<Count> survey(Collection<Uri> realms) {
-    long events = noted.values().stream().mapToLong(Long::longValue).sum();
-    return List.of(
-        new Count("events for Kafka", realms.contains(realmStore.masterRealm()) ? events : 0));
-  }
-
-  @Override
   public Outcome write(Collection<Uri> realms, Sink sink) throws IOException {
     if (!realms.contains(realmStore.masterRealm())) {
       return new Outcome(List.of(), List.of());

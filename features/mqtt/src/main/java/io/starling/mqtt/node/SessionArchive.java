@@ -5,7 +5,6 @@ import io.starling.kit.BackupLoad;
 import io.starling.mqtt.persistent.replica.SessionBackup;
 import io.starling.mqtt.persistent.replica.SessionRestore;
 import io.starling.mqtt.persistent.state.Owner;
-import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.store.disk.FileDisk;
 import io.starling.store.log.Journal;
 import io.starling.wamp.text.FailureText;
@@ -19,7 +18,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -51,15 +49,9 @@ public final class SessionArchive implements EventArchive {
   }
 
   @Override
-  public List<Count> survey(Collection<Uri> realms) {
-    Map<String, SessionTable.RealmSessions> stored = sessions.store().table().realms();
-    long count =
-        realms.stream()
-            .map(realm -> stored.get(realm.text()))
-            .filter(Objects::nonNull)
-            .mapToLong(realm -> realm.usage().sessions())
-            .sum();
-    return List.of(new Count("MQTT sessions", count));
+  public List<String> survey(Uri realm) {
+    return EventArchive.counted(
+        new StoreQueries(sessions).queued(realm.text()), "queued MQTT message");
   }
 
   @Override

@@ -46,6 +46,22 @@ record StoreQueries(StoreThread sessions) {
             });
   }
 
+  /** Returns the number of messages that wait for a realm's sessions and groups. */
+  long queued(String realm) {
+    if (!sessions.isRunning()) {
+      return 0;
+    }
+    return ask(
+        store ->
+            Stream.concat(
+                    stream(realm, (_, _) -> true, (mailbox, _) -> mailbox),
+                    store.table().groups().stream()
+                        .filter(group -> isCurrent(group.owner(), realm))
+                        .map(group -> store.table().mailbox(group.id())))
+                .mapToLong(Mailbox::size)
+                .sum());
+  }
+
   /** Returns whether an owner belongs to a realm, and not to a deleted realm of that name. */
   boolean isCurrent(Owner owner, String realm) {
     return owner.realm().equals(realm) && owner.incarnation() == sessions.host().incarnation(realm);

@@ -83,6 +83,7 @@ public final class Backups {
    */
   public WithEvents createWithEvents(
       @Nullable String filename, List<String> realms, EventArchive archive) throws IOException {
+    archive.awaitStore();
     View view = store.view();
     List<Uri> uris = realmsIn(view, realms);
     List<EventArchive.Outcome> outcome = new ArrayList<>();
@@ -99,11 +100,6 @@ public final class Backups {
           }
         };
     return new WithEvents(create(filename, realms, view, events), outcome.getFirst());
-  }
-
-  /** Returns the realms that a backup of these names contains; all realms for none. */
-  public List<Uri> realms(List<String> names) {
-    return realmsIn(store.view(), names);
   }
 
   private static List<Uri> realmsIn(View view, List<String> names) {

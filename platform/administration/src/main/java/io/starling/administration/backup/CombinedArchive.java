@@ -50,8 +50,8 @@ public final class CombinedArchive implements EventArchive {
   }
 
   @Override
-  public List<Count> survey(Collection<Uri> realms) {
-    return byName.values().stream().flatMap(archive -> archive.survey(realms).stream()).toList();
+  public List<String> survey(Uri realm) {
+    return byName.values().stream().flatMap(archive -> archive.survey(realm).stream()).toList();
   }
 
   @Override

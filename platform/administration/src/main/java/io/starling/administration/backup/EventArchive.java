@@ -37,8 +37,27 @@ public interface EventArchive {
     }
   }
 
-  /** Returns what a backup without events leaves out. The kinds are for a warning. */
-  List<Count> survey(Collection<Uri> realms);
+  /** Returns "1 task" or "2 tasks" for {@link #survey}, and nothing for 0. */
+  static List<String> counted(long number, String noun) {
+    return number == 0 ? List.of() : List.of(number + " " + noun + (number == 1 ? "" : "s"));
+  }
+
+  /**
+   * Names what is deleted with a realm, apart from the events of its histories.
+   *
+   * @throws io.starling.administration.AdminException if this node cannot find out
+   */
+  default List<String> survey(Uri realm) {
+    return List.of();
+  }
+
+  /** Names a realm's data that may be stored only on members that do not answer. */
+  default List<String> unreachable(Uri realm) {
+    return List.of();
+  }
+
+  /** Gives this node's store a few seconds to catch up, if it lacks changes of other members. */
+  default void awaitStore() {}
 
   /** Returns why this node's store, which is the body of every backup, may be out of date. */
   default List<String> storeGaps() {

@@ -7,10 +7,12 @@ import io.starling.node.cluster.DataRisks;
 import io.starling.node.storage.StoreData;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -31,9 +33,29 @@ record CheckedArchive(
   /** The gap of a node that lacks changes of other members. It usually lasts for seconds. */
   static final String BEHIND = "this node has not caught up with the other members yet";
 
+  private static final Duration CATCH_UP_TIME = Duration.ofSeconds(10);
+  private static final Duration POLL = Duration.ofMillis(50);
+
   @Override
-  public List<Count> survey(Collection<Uri> realms) {
-    return archive.survey(realms);
+  public List<String> survey(Uri realm) {
+    return archive.survey(realm);
+  }
+
+  @Override
+  public List<String> unreachable(Uri realm) {
+    return DataRisks.unreachable(report.get()).stream()
+        .filter(risk -> risk.subject().realm().equals(realm))
+        .map(DataRisks::describeUnreachable)
+        .toList();
+  }
+
+  @Override
+  public void awaitStore() {
+    for (long polls = CATCH_UP_TIME.dividedBy(POLL);
+        polls > 0 && isBehind.getAsBoolean();
+        polls--) {
+      LockSupport.parkNanos(POLL.toNanos());
+    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.starling.kit.data.DataReport;
 import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +35,17 @@ class CheckedArchiveTest {
   void anEmptyNodeThatWaitsForItsClusterHasNoCompleteBackup() throws IOException {
     assertThat(gaps(DataReport.EMPTY, false)).hasSize(1);
     assertThat(gaps(DataReport.EMPTY, true)).isEmpty();
+  }
+
+  @Test
+  void aBackupWaitsForANodeThatIsCatchingUp() {
+    Iterator<Boolean> states = List.of(true, true, false).iterator();
+
+    new CheckedArchive(
+            new CombinedArchive(Map.of()), () -> DataReport.EMPTY, () -> true, states::next, SHOP)
+        .awaitStore();
+
+    assertThat(states).isExhausted();
   }
 
   @Test
