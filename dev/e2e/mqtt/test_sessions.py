@@ -126,6 +126,6 @@ def test_commands_list_show_and_delete_a_session(node):
     assert [each['filter'] for each in session['filters']] == ['site/pumps/#', '$share/crew/site/jobs']
     assert 0 < int(listed['OLDEST AGE MS']) < session['oldest_age_ms']
 
-    assert json.loads(command(node, 'delete', 'sessions', 'pump-1', '--json'))['discarded'] == 1
+    assert json.loads(command(node, 'delete', 'sessions', 'pump-1', '--force', '--json'))['discarded'] == 1
     assert http(node, 'GET', f'{REALM}/mqtt/sessions') == []
     assert 'mqtt queue pump-1' in json.dumps(http(node, 'GET', f'{REALM}/dropped'))

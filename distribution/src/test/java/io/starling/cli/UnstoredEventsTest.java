@@ -13,9 +13,9 @@ import io.starling.node.testing.NodeCommands;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Receivers;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The commands say when acknowledged events do not reach a history or a consumer. */
@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class UnstoredEventsTest extends NodeCommands {
 
   private static final String TOPIC = "com.orders";
-  private static final String WITHOUT_HISTORY = "{uri: realm1, event_history: []}";
+  private static final String WITHOUT_HISTORY =
+      "{uri: realm1, security_enabled: false, event_history: []}";
 
   @Override
   protected CommandSet commands() {
@@ -38,11 +39,13 @@ class UnstoredEventsTest extends NodeCommands {
     String before = done("history", "get", "realm1", "com.", "--match=prefix");
     String realm = file("realm.yaml", WITHOUT_HISTORY).toString();
 
-    assertThat(run("diff", realm).err()).contains("history prefix com.", "1 event");
+    assertThat(run("diff", "--prune", realm).err()).contains("history prefix com.", "1 event");
     assertThat(run("doctor").err()).isEmpty();
-    CommandRun applied = run("apply", realm);
+    CommandRun applied = run("apply", "--prune", "--force", realm);
     assertThat(applied.code()).isEqualTo(ExitCode.DONE);
-    assertThat(applied.err()).contains("history prefix com.").doesNotContain("org.empty");
+    assertThat(applied.err())
+        .contains("discarded 1 event of the history prefix com.")
+        .doesNotContain("org.empty");
     assertDoctorLists("history prefix com.");
     stop();
     start();
@@ -60,33 +63,25 @@ class UnstoredEventsTest extends NodeCommands {
   }
 
   @Test
-  void everyEditThatRemovesAHistoryWarnsButADeletionDoesNot() throws IOException {
+  void everyEditThatRemovesAHistoryNeedsForceAndNamesTheRemedy() throws IOException {
     done("backup", "create", "before");
-    List<Supplier<CommandRun>> edits =
+    Path inMemory = file("memory.yaml", "event_history: [{uri: " + TOPIC + ", durable: false}]");
+    for (String edit :
         List.of(
-            () -> run("backup", "restore", "before", "--realm=realm1"),
-            () -> run("history", "set", "realm1", TOPIC, "--no-durable"));
-    for (Supplier<CommandRun> edit : edits) {
+            "backup restore before --realm=realm1",
+            "history set realm1 " + TOPIC + " --no-durable",
+            "realm update realm1 --file=" + inMemory)) {
       done("history", "set", "realm1", TOPIC, "--durable");
       publish(Receivers.ALL);
-      assertThat(edit.get().err()).contains("starling history set realm1 " + TOPIC);
+      failed("of the history exact " + TOPIC, edit.split(" ", -1));
+      assertThat(run((edit + " --force").split(" ", -1)).err())
+          .contains("discarded", "starling history set realm1 " + TOPIC);
     }
 
     done("history", "set", "realm1", TOPIC, "--durable");
-    CommandRun updated =
-        CommandRun.of(
-            "call",
-            "starling.realm.update",
-            "realm1",
-            "{\"event_history\": []}",
-            "--url=" + url(),
-            "--realm=starling.master",
-            "--authid=bootstrap",
-            "--secret-file=" + file("token", node.bootstrapToken()));
-    assertThat(updated.out()).contains("starling history set realm1 " + TOPIC);
-
-    done("history", "set", "realm1", TOPIC, "--durable");
-    done("history", "delete", "realm1", TOPIC);
+    assertThat(run("history", "delete", "realm1", TOPIC, "--force").err())
+        .contains("discarded")
+        .doesNotContain("history set");
     await().untilAsserted(() -> assertThat(run("doctor").err()).isEmpty());
   }
 

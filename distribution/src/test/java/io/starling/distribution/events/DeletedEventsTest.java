@@ -92,7 +92,7 @@ class DeletedEventsTest extends RealmPerTest {
   void aWiderHistoryThatHasAllUnreadEventsLeavesNoGap() {
     admin("history.set", realm, WIDE);
     String position = readOneAndLeave(3);
-    admin("history.delete", realm, TOPIC);
+    deleteHistory();
 
     assertThat(gap(detailsAfter(position))).isEmpty();
   }
@@ -100,7 +100,7 @@ class DeletedEventsTest extends RealmPerTest {
   @Test
   void aWiderHistoryThatBeginsLaterLeavesAGap() {
     String position = readOneAndLeave(3);
-    admin("history.delete", realm, TOPIC);
+    deleteHistory();
     admin("history.set", realm, WIDE);
     publish(1);
 
@@ -292,13 +292,25 @@ class DeletedEventsTest extends RealmPerTest {
   }
 
   private void applyOnly(Map<String, ?> history) {
-    admin(
-        "realm.apply",
-        Map.of("uri", realm, "security_enabled", false, "event_history", List.of(history)));
+    Map<String, ?> file =
+        Map.of("uri", realm, "security_enabled", false, "event_history", List.of(history));
+    root.call(
+            CallRequest.to("starling.realm.apply")
+                .withArgs(file)
+                .withKwargs(Map.of("prune", true, "force", true)))
+        .join();
+  }
+
+  private void deleteHistory() {
+    root.call(
+            CallRequest.to("starling.history.delete")
+                .withArgs(realm, TOPIC)
+                .withKwargs(Map.of("force", true)))
+        .join();
   }
 
   private void recreate() {
-    admin("history.delete", realm, TOPIC);
+    deleteHistory();
     admin("history.set", realm, NARROW);
   }
 }

@@ -65,6 +65,14 @@ class HistoryDependentsTest {
     return admin("history.set", "shop", Map.of("uri", TOPIC, "durable", true, "full", "refuse"));
   }
 
+  private CallResult deleteNarrowHistory() {
+    return root.call(
+            CallRequest.to("starling.history.delete")
+                .withArgs("shop", TOPIC)
+                .withKwargs(Map.of("force", true)))
+        .join();
+  }
+
   private void addPausedConsumer() {
     admin(
         "consumer.create",
@@ -149,11 +157,7 @@ class HistoryDependentsTest {
             "3 unread events of consumer billing", "3 unread events of bridge centre", "force");
     assertThat(missed()).isEqualTo(Map.of());
 
-    root.call(
-            CallRequest.to("starling.history.delete")
-                .withArgs("shop", TOPIC)
-                .withKwargs(Map.of("force", true)))
-        .join();
+    deleteNarrowHistory();
 
     assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L));
     awaitAlarms("durable_data_lost");
@@ -173,11 +177,7 @@ class HistoryDependentsTest {
     NodeInternals.directory(node.node())
         .onChange(_ -> await().pollDelay(Duration.ofSeconds(2)).until(() -> true));
 
-    root.call(
-            CallRequest.to("starling.history.delete")
-                .withArgs("shop", TOPIC)
-                .withKwargs(Map.of("force", true)))
-        .join();
+    deleteNarrowHistory();
 
     assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L));
   }
@@ -193,8 +193,8 @@ class HistoryDependentsTest {
 
     assertThatThrownBy(() -> admin("history.delete", "shop", TOPIC))
         .hasMessageContainingAll(
-            "deleting the history com.shop.sold would", "consumer k4", "events of 2 more readers")
-        .hasMessageNotContaining("k5");
+            "1 event of the history exact com.shop.sold", "consumer k3", "and 3 more")
+        .hasMessageNotContaining("k4");
   }
 
   @Test
@@ -317,7 +317,7 @@ class HistoryDependentsTest {
     addPausedConsumer();
     publish(3);
 
-    assertThat(admin("history.delete", "shop", TOPIC).kwargs().toString())
+    assertThat(deleteNarrowHistory().kwargs().toString())
         .contains("consumer billing", "prefix com.shop.");
     assertThat(missed()).isEqualTo(Map.of());
   }
@@ -338,7 +338,7 @@ class HistoryDependentsTest {
     addWideHistory(100);
     addPausedConsumer();
     publish(3);
-    admin("history.delete", "shop", TOPIC);
+    deleteNarrowHistory();
     publish(2);
     addNarrowHistory();
     publish(1);
@@ -392,11 +392,12 @@ class HistoryDependentsTest {
     String loss = "3 unread events of consumer billing";
 
     assertThatThrownBy(() -> admin("history.set", "shop", inMemory)).hasMessageContaining(loss);
-    assertThatThrownBy(() -> admin("realm.update", "shop", realm)).hasMessageContaining(loss);
+    assertThatThrownBy(
+            () -> admin("realm.update", "shop", Map.of("event_history", List.of(inMemory))))
+        .hasMessageContaining(loss);
     assertThatThrownBy(() -> root.call(apply).join()).hasMessageContaining(loss);
 
-    forceSeekToNow();
-    root.call(apply).join();
+    root.call(apply.withKwargs(Map.of("prune", true, "force", true))).join();
     assertThat((List<?>) admin("history.list", "shop").value()).hasSize(1);
   }
 

@@ -106,7 +106,7 @@ enum ItemKind {
 
     @Override
     boolean delete(Visit at, Object clientId) {
-      at.administer("mqtt.session.delete", Map.of(), clientId);
+      at.administer("mqtt.session.delete", Map.of("force", true), clientId);
       return true;
     }
 

@@ -159,7 +159,7 @@ public final class AdminProcedures implements Services {
     saveLosses = save;
   }
 
-  /** Makes {@code backup.create} take events from an archive. */
+  /** Sets the archive from which backups take events, and by which deletions count them. */
   public void backUp(EventArchive events) {
     eventArchive = events;
   }
@@ -180,14 +180,14 @@ public final class AdminProcedures implements Services {
 
   /** Adds the procedures of sessions, registrations, subscriptions and histories. */
   public AdminProcedures with(MetaApi meta) {
-    guard.countEventsWith(ofAllNodes(meta));
+    guard.countWith(new RealmInventory(ofAllNodes(meta), () -> eventArchive));
     return with(new MetaApiProcedures(
                 context, ofAllNodes(meta), masterRealm, () -> durableLosses.get(), () -> nodeName)
             .all())
         .with(
             new BondyRegistryProcedures(ofAllNodes(meta), () -> nodeName)
                 .all(named("registration.callee.list")))
-        .with(new HistoryProcedures(context, ofAllNodes(meta), this::readersIn).all());
+        .with(new HistoryProcedures(context, ofAllNodes(meta), this::readersIn, guard).all());
   }
 
   /**

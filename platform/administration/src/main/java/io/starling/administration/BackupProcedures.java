@@ -203,7 +203,7 @@ final class BackupProcedures {
   }
 
   private List<Map<String, String>> run(AdminCall call, Restore restore) {
-    LossGuard.Losses losses = guard.lossesOf(call, restore.compare(context.directory()));
+    LossGuard.Losses losses = guard.lossesOf(restore.compare(context.directory()));
     if (call.isPreview()) {
       losses.warnInPreview(call);
       SecurityDirectory draft = context.directory().draft();

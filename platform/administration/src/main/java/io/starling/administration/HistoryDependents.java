@@ -16,14 +16,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a change of a realm's durable histories means for its consumers and bridges. */
 final class HistoryDependents {
 
   private static final Duration COUNTING_TIME = Duration.ofSeconds(8);
-  private static final int NAMED_READERS_MAX = 5;
 
   /**
    * What a deletion does to one reader.
@@ -34,12 +32,6 @@ final class HistoryDependents {
 
     private String loss() {
       return lost + " of " + reader.label();
-    }
-
-    void warnOfLoss(AdminCall call) {
-      if (!lost.isNone()) {
-        call.warn("discarded " + loss());
-      }
     }
 
     /** Counts the loss, inside the change that deletes the history. */
@@ -58,9 +50,8 @@ final class HistoryDependents {
       }
     }
 
-    /** Names the reader and its loss, once the history is deleted. */
+    /** Says how the reader continues, once the history is deleted. */
     void report(AdminCall call) {
-      warnOfLoss(call);
       call.warn(
           successor == null
               ? reader.label() + " waits until " + reader.topic() + " has a durable history again"
@@ -76,27 +67,16 @@ final class HistoryDependents {
     this.readers = readers;
   }
 
-  /**
-   * Returns what deleting a history would do; waits for the disks.
-   *
-   * @throws AdminException if unread events would be lost and the deletion is not forced
-   */
-  List<Effect> ofDeleting(HistorySettings history, boolean isForced) {
-    List<Effect> effects =
-        effectsOfKeeping(durable.stream().filter(one -> !name(one).equals(name(history))).toList());
-    if (!isForced) {
-      requireNoLoss(effects, "deleting " + describe(history), "set force");
-    }
-    return effects;
+  /** Returns what deleting a history would do; waits for the disks. */
+  List<Effect> ofDeleting(HistorySettings history) {
+    return ofKeeping(durable.stream().filter(one -> !name(one).equals(name(history))).toList());
   }
 
   /**
    * Returns what clearing a history would do; waits for the disks. Its readers stay in it, so no
    * other history can supply their events, and they count the gap themselves.
-   *
-   * @throws AdminException if unread events would be lost and the clearing is not forced
    */
-  List<Effect> ofClearing(HistorySettings history, boolean isForced) {
+  List<Effect> ofClearing(HistorySettings history) {
     long deadline = System.nanoTime() + COUNTING_TIME.toNanos();
     List<Effect> effects = new ArrayList<>();
     for (HistoryReader reader : readers) {
@@ -105,45 +85,7 @@ final class HistoryDependents {
         effects.add(new Effect(reader, own, UnreadEvents.of(reader, null, deadline)));
       }
     }
-    if (!isForced) {
-      requireNoLoss(effects, "clearing " + describe(history), "set force");
-    }
     return effects;
-  }
-
-  /**
-   * Returns what deleting the whole realm would do; waits for the disks.
-   *
-   * @throws AdminException if unread events would be lost and the deletion is not forced
-   */
-  List<Effect> ofDeletingRealm(boolean isForced) {
-    List<Effect> effects = effectsOfKeeping(List.of());
-    if (!isForced) {
-      requireNoLoss(effects, "deleting the realm", "set force");
-    }
-    return effects;
-  }
-
-  /** Returns a clause that names what deleting the realm would discard, or an empty string. */
-  String clauseOnDeletingRealm() {
-    List<String> losses = lossesOfKeeping(List.of());
-    return losses.isEmpty() ? "" : ", and deleting it " + wouldDiscard(losses);
-  }
-
-  /**
-   * Refuses an edit that removes durable histories, or makes them non-durable, while readers need
-   * their events; waits for the disks.
-   *
-   * @param edited computes the realm after the edit, which is needed only if there are readers
-   */
-  void checkEdit(Supplier<@Nullable Realm> edited) {
-    Realm after = readers.isEmpty() ? null : edited.get();
-    if (after != null) {
-      requireNoLoss(
-          effectsOfKeeping(durableIn(after)),
-          "this edit removes a durable history and",
-          "run 'starling history delete --force' first");
-    }
   }
 
   /**
@@ -169,7 +111,8 @@ final class HistoryDependents {
         .reduce(Place::merged);
   }
 
-  private List<Effect> effectsOfKeeping(List<HistorySettings> left) {
+  /** Returns what happens if only these durable histories stay; waits for the disks. */
+  List<Effect> ofKeeping(List<HistorySettings> left) {
     Set<String> kept = Histories.byName(left).keySet();
     long deadline = System.nanoTime() + COUNTING_TIME.toNanos();
     List<HistorySettings> removed =
@@ -189,29 +132,9 @@ final class HistoryDependents {
     return effects;
   }
 
-  /** Names the unread events that are lost if only these durable histories stay. */
-  List<String> lossesOfKeeping(List<HistorySettings> left) {
-    return losses(effectsOfKeeping(left));
-  }
-
-  private static List<String> losses(List<Effect> effects) {
+  /** Names the unread events that are lost. */
+  static List<String> losses(List<Effect> effects) {
     return effects.stream().filter(effect -> !effect.lost.isNone()).map(Effect::loss).toList();
-  }
-
-  private static void requireNoLoss(List<Effect> effects, String change, String remedy) {
-    List<String> losses = losses(effects);
-    if (!losses.isEmpty()) {
-      throw AdminException.invalid(
-          change + " " + wouldDiscard(losses) + "; wait until they are read, or " + remedy);
-    }
-  }
-
-  private static String wouldDiscard(List<String> losses) {
-    int named = Math.min(losses.size(), NAMED_READERS_MAX);
-    int others = losses.size() - named;
-    return "would discard "
-        + String.join(" and ", losses.subList(0, named))
-        + (others == 0 ? "" : ", and unread events of " + others + " more readers");
   }
 
   private static List<HistorySettings> durableIn(Realm realm) {
@@ -295,11 +218,6 @@ final class HistoryDependents {
 
   private static boolean covers(HistorySettings history, HistoryReader reader) {
     return TopicMatch.covers(history.match(), history.uri(), reader.match(), reader.topic());
-  }
-
-  private static String describe(HistorySettings history) {
-    String kind = history.match() == MatchPolicy.EXACT ? "" : history.match().wireName() + " ";
-    return "the " + kind + "history " + history.uri();
   }
 
   private static String name(HistorySettings history) {

@@ -6,10 +6,10 @@ import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
 import io.starling.administration.HistoryDependents.Effect;
+import io.starling.administration.LossGuard.Losses;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
-import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.model.Histories;
@@ -55,9 +55,14 @@ final class HistoryProcedures {
   private final AdminContext context;
   private final MetaApi meta;
   private final Function<Uri, List<HistoryReader>> readers;
+  private final LossGuard guard;
 
   HistoryProcedures(
-      AdminContext context, MetaApi meta, Function<Uri, List<HistoryReader>> readers) {
+      AdminContext context,
+      MetaApi meta,
+      Function<Uri, List<HistoryReader>> readers,
+      LossGuard guard) {
+    this.guard = guard;
     this.readers = readers;
     this.context = context;
     this.meta = meta;
@@ -72,6 +77,7 @@ final class HistoryProcedures {
         ofRealm("history.set", this::set, object("history"))
             .accepts("HistoryDocument")
             .returns(SETTINGS_SHAPE)
+            .keywords(flag(FORCE))
             .tells("history.updated")
             .at("PUT " + histories),
         ofRealm("history.list", this::list).returns("History[]").inPages().at("GET " + histories),
@@ -93,14 +99,9 @@ final class HistoryProcedures {
     // A call of its own, so that the document's warnings are not reported twice.
     AdminCall trial = new AdminCall(call.call(), call.realm(), List.of(call.dict(0)));
     HistorySettings requested = context.documents(trial, call.realm()).history(trial.dict(0));
-    HistorySettings old =
-        call.realm().definition().histories().find(requested.match(), requested.uri());
-    if (old != null && old.durable() && !requested.durable()) {
-      dependents(call).checkEdit(() -> withHistory(call, requested));
-      new HistoryRemovalWarnings(meta)
-          .of(call.realm(), call.realm().definition().histories().with(requested))
-          .forEach(call::warn);
-    }
+    Losses losses =
+        guard.ofKeeping(call.realm(), call.realm().definition().histories().with(requested));
+    losses.requireForce(call);
     HistorySettings saved =
         context
             .changes()
@@ -108,9 +109,11 @@ final class HistoryProcedures {
                 draft -> {
                   Realm in = call.realm(draft);
                   HistorySettings history = context.documents(call, in).history(call.dict(0));
-                  put(draft, in, history);
+                  draft.define(
+                      in.definition().withHistories(in.definition().histories().with(history)));
                   return history;
                 });
+    losses.reportDiscarded(call);
     if (saved.full() == HistorySettings.Full.REFUSE) {
       dependents(call).warnOfUnprotected(call, saved);
     } else if (!saved.durable()) {
@@ -122,17 +125,6 @@ final class HistoryProcedures {
     return ObjectForms.history(saved);
   }
 
-  /** Returns the realm as it would be with a history. */
-  private Realm withHistory(AdminCall call, HistorySettings history) {
-    SecurityDirectory draft = context.directory().draft();
-    put(draft, call.realm(draft), history);
-    return call.realm(draft);
-  }
-
-  private static void put(SecurityDirectory draft, Realm realm, HistorySettings history) {
-    draft.define(realm.definition().withHistories(realm.definition().histories().with(history)));
-  }
-
   private HistoryDependents dependents(AdminCall call) {
     return new HistoryDependents(call.realm(), readers.apply(call.realm().uri()));
   }
@@ -140,7 +132,9 @@ final class HistoryProcedures {
   private @Nullable Object delete(AdminCall call) {
     HistorySettings history = named(call, call.realm());
     HistoryDependents dependents = dependents(call);
-    List<Effect> effects = dependents.ofDeleting(history, call.flagKeyword(FORCE));
+    List<Effect> effects = dependents.ofDeleting(history);
+    Losses losses = guard.ofDeleting(call.realm(), history, effects);
+    losses.requireForce(call);
     String end = end(call);
     context
         .changes()
@@ -161,6 +155,7 @@ final class HistoryProcedures {
                       .withHistories(in.definition().histories().without(name(deleted))));
               effects.forEach(Effect::countWithHistory);
             });
+    losses.reportDiscarded(call);
     effects.forEach(effect -> effect.report(call));
     dependents.warnOfDeadLetters(call, history);
     return null;
@@ -247,12 +242,14 @@ final class HistoryProcedures {
   /** Has all nodes forget the events of a history, and returns how many there were. */
   private Object clear(AdminCall call) {
     HistorySettings history = named(call, call.realm());
-    List<Effect> effects = dependents(call).ofClearing(history, call.flagKeyword(FORCE));
+    List<Effect> effects = dependents(call).ofClearing(history);
+    Losses losses = new Losses(HistoryDependents.losses(effects), List.of());
+    losses.requireForce(call);
     HistoryDependents.readUpTo(effects)
         .ifPresent(
             end -> context.changes().recordClearing(call.realm().uri(), name(history), end.text()));
     Object cleared = ask(call, CLEAR, "remains on that node", call.text(0), match(call));
-    effects.forEach(effect -> effect.warnOfLoss(call));
+    losses.reportDiscarded(call);
     return cleared == null ? 0L : cleared;
   }
 

@@ -1,21 +1,36 @@
 package io.starling.administration;
 
+import io.starling.administration.HistoryDependents.Effect;
+import io.starling.router.port.HistoryList;
+import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
-import io.starling.security.model.RealmDefinition;
+import io.starling.security.model.Histories;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what {@code apply} and {@code backup restore} may discard only if they are forced. */
+/**
+ * Finds what a change of a realm may discard only if it is forced. It waits for disks and other
+ * nodes, so it must not run inside a change.
+ */
 final class LossGuard {
 
-  /** What a change discards, such as "3 unread events of consumer billing in shop". */
-  record Losses(List<String> descriptions) {
+  /**
+   * What a change discards.
+   *
+   * @param descriptions such as "3 unread events of consumer billing"
+   * @param remedies say how to get some of it back
+   */
+  record Losses(List<String> descriptions, List<String> remedies) {
 
     /** Refuses a change that discards something, unless it is forced. */
     void requireForce(AdminCall call) {
@@ -35,6 +50,7 @@ final class LossGuard {
 
     void reportDiscarded(AdminCall call) {
       descriptions.forEach(loss -> call.warn("discarded " + loss));
+      remedies.forEach(call::warn);
     }
 
     private boolean refuses(AdminCall call) {
@@ -50,7 +66,7 @@ final class LossGuard {
   private final SecurityDirectory directory;
   private final Function<Uri, List<HistoryReader>> readers;
   private final Supplier<Explainer> features;
-  private volatile @Nullable HistoryRemovalWarnings removals;
+  private volatile @Nullable RealmInventory inventory;
 
   LossGuard(
       SecurityDirectory directory,
@@ -61,42 +77,77 @@ final class LossGuard {
     this.features = features;
   }
 
-  /** Enables the warnings about removed histories, whose events only a router can count. */
-  void countEventsWith(MetaApi meta) {
-    removals = new HistoryRemovalWarnings(meta);
+  /** Enables the counts of stored data, which need a router. */
+  void countWith(RealmInventory stored) {
+    inventory = stored;
   }
 
-  /** Warns of the histories with events that a new definition lacks. They need no force. */
-  void warnOfRemovedHistories(AdminCall call, RealmDefinition wanted) {
-    Realm realm = directory.realm(wanted.uri());
-    HistoryRemovalWarnings warnings = removals;
-    if (realm != null && warnings != null) {
-      warnings.of(realm, wanted.histories()).forEach(call::warn);
-    }
-  }
-
-  /**
-   * Also warns of removed histories. It waits for disks and other nodes, so it must not run inside
-   * a change.
-   */
-  Losses lossesOf(AdminCall call, List<RealmDifference> differences) {
-    List<String> all = new ArrayList<>();
+  /** Returns what {@code apply} or {@code backup restore} discards. */
+  Losses lossesOf(List<RealmDifference> differences) {
+    Losses all = new Losses(new ArrayList<>(), new ArrayList<>());
     for (RealmDifference difference : differences) {
-      warnOfRemovedHistories(call, difference.definition());
       Realm realm = directory.realm(difference.definition().uri());
       if (realm != null) {
-        lossesIn(realm, difference).forEach(loss -> all.add(loss + " in realm " + realm.uri()));
+        Losses ofHistories = ofKeeping(realm, difference.definition().histories());
+        Stream.concat(ofHistories.descriptions.stream(), ofUsers(realm, difference).stream())
+            .forEach(loss -> all.descriptions.add(loss + " in realm " + realm.uri()));
+        all.remedies.addAll(ofHistories.remedies);
       }
     }
-    return new Losses(all);
+    return all;
   }
 
-  private List<String> lossesIn(Realm realm, RealmDifference difference) {
-    List<String> losses =
-        new ArrayList<>(
-            new HistoryDependents(realm, readers.apply(realm.uri()))
-                .lossesOfKeeping(difference.definition().histories().durable()));
-    losses.addAll(waitingFor(realm.uri(), difference.deletedUsers()));
+  /** Returns what is lost if a realm's other histories are removed, or taken off the disk. */
+  Losses ofKeeping(Realm realm, HistoryList histories) {
+    List<HistorySettings> removed =
+        histories.changesSince(realm.definition().histories()).stream()
+            .filter(change -> change.endsDurable() || change.after() == null)
+            .map(change -> Objects.requireNonNull(change.before()))
+            .toList();
+    if (removed.isEmpty()) {
+      return new Losses(List.of(), List.of());
+    }
+    Map<HistorySettings, String> stored = eventsOf(realm, removed);
+    List<Effect> effects =
+        new HistoryDependents(realm, readers.apply(realm.uri())).ofKeeping(histories.durable());
+    return new Losses(
+        with(stored.values(), effects),
+        stored.keySet().stream()
+            .filter(HistorySettings::durable)
+            .map(history -> remedy(realm, history))
+            .toList());
+  }
+
+  private static String remedy(Realm realm, HistorySettings history) {
+    return "to get the history "
+        + Histories.name(history.match(), history.uri())
+        + " back with its events, run '"
+        + HistorySetCommand.of(realm.uri(), history)
+        + "' within a week, and add it to event_history in the realm's file";
+  }
+
+  /** Returns what is deleted with a history, which has some effects on its readers. */
+  Losses ofDeleting(Realm realm, HistorySettings history, List<Effect> effects) {
+    return new Losses(with(eventsOf(realm, List.of(history)).values(), effects), List.of());
+  }
+
+  /** Returns what is deleted with a realm, which has some effects on its readers. */
+  Losses ofDeleting(Realm realm, List<Effect> effects) {
+    RealmInventory known = inventory;
+    return new Losses(with(known == null ? List.of() : known.of(realm), effects), List.of());
+  }
+
+  private Map<HistorySettings, String> eventsOf(Realm realm, List<HistorySettings> histories) {
+    RealmInventory known = inventory;
+    return known == null ? Map.of() : known.of(realm, histories);
+  }
+
+  private static List<String> with(Collection<String> stored, List<Effect> effects) {
+    return Stream.concat(stored.stream(), HistoryDependents.losses(effects).stream()).toList();
+  }
+
+  private List<String> ofUsers(Realm realm, RealmDifference difference) {
+    List<String> losses = new ArrayList<>(waitingFor(realm.uri(), difference.deletedUsers()));
     Set<String> groups = difference.removedGroupsOfKeptUsers();
     if (!groups.isEmpty()) {
       losses.add(

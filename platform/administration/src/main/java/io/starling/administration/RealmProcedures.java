@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +84,7 @@ final class RealmProcedures {
         ofMaster("realm.update", this::update, text("uri"), object("changes"))
             .accepts("RealmChanges {...NewRealm?}")
             .returns("Realm")
+            .keywords(flag("force"))
             .tells("realm.updated")
             .at("PUT /realms/{realm}")
             .alsoInBondy("security.update_realm"),
@@ -205,24 +205,11 @@ final class RealmProcedures {
                 passwords);
     // Passwords take long to make, and nobody else can change anything meanwhile.
     RealmContent content = wanted.apply(context.directory());
-    checkHistories(uri, draft -> draft.merge(content));
-    guard.warnOfRemovedHistories(call, content.definition());
+    LossGuard.Losses losses = guard.ofKeeping(named(call), content.definition().histories());
+    losses.requireForce(call);
     context.changes().run(draft -> draft.merge(wanted.apply(draft)));
+    losses.reportDiscarded(call);
     return view(uri);
-  }
-
-  /** Refuses an edit that would take unread events from the realm's consumers or bridges. */
-  private void checkHistories(Uri uri, Consumer<SecurityDirectory> edit) {
-    Realm present = context.directory().realm(uri);
-    if (present != null) {
-      new HistoryDependents(present, readers.apply(uri))
-          .checkEdit(
-              () -> {
-                SecurityDirectory draft = context.directory().draft();
-                edit.accept(draft);
-                return draft.realm(uri);
-              });
-    }
   }
 
   /** Reads a realm with all that the document says of its objects. */
@@ -351,7 +338,7 @@ final class RealmProcedures {
     }
     Map<String, @Nullable Object> whole = uploaded(call);
     RealmDifference difference = compare(draft, call, whole, passwords);
-    guard.lossesOf(call, List.of(difference)).warnInPreview(call);
+    guard.lossesOf(List.of(difference)).warnInPreview(call);
     List<Map<String, String>> items = new ArrayList<>(apply(draft, call, difference));
     context.changes().check(draft);
     sections.compare(call, whole).forEach(section -> items.addAll(section.items()));
@@ -363,7 +350,7 @@ final class RealmProcedures {
     PasswordMaker passwords = new MadePasswords(known(context.maker()));
     // This first comparison also hashes the passwords, which would block other changes later.
     LossGuard.Losses losses =
-        guard.lossesOf(call, List.of(compare(context.directory(), call, whole, passwords)));
+        guard.lossesOf(List.of(compare(context.directory(), call, whole, passwords)));
     losses.requireForce(call);
     List<RealmSection.Difference> ofSections = sections.compare(call, whole);
     List<Map<String, String>> items =
@@ -464,7 +451,11 @@ final class RealmProcedures {
       AdminCall call, PartialDocument document, Pruning pruning) {
     Map<String, ? extends @Nullable Object> whole =
         pruning.isOn() ? document.alone(pruning) : document.overAll();
-    Stream.of(document.kept(), document.keptRouting(), document.keptTrustLevels(pruning))
+    Stream.of(
+            document.kept(),
+            document.keptHistories(),
+            document.keptRouting(),
+            document.keptTrustLevels(pruning))
         .filter(Objects::nonNull)
         .forEach(call::remark);
     return whole;
@@ -486,35 +477,36 @@ final class RealmProcedures {
       throw AdminException.invalid("the master realm cannot be deleted");
     }
     boolean force = call.flagKeyword("force");
-    List<HistoryReader> all = readers.apply(realm.uri());
+    // A forced deletion skips most readers, because counting their events takes seconds.
+    List<HistoryReader> counted =
+        readers.apply(realm.uri()).stream()
+            .filter(reader -> !force || reader.countsRealmDeletion())
+            .toList();
     List<HistoryDependents.Effect> effects =
-        new HistoryDependents(
-                realm, all.stream().filter(HistoryReader::countsRealmDeletion).toList())
-            .ofDeletingRealm(force);
-    if (!force) { // Only then, because counting the events of many consumers takes seconds.
-      HistoryDependents others =
-          new HistoryDependents(
-              realm, all.stream().filter(reader -> !reader.countsRealmDeletion()).toList());
-      if (!realm.users().isEmpty()) {
-        throw hasUsers(realm, others.clauseOnDeletingRealm());
-      }
-      others.ofDeletingRealm(false);
+        new HistoryDependents(realm, counted).ofKeeping(List.of());
+    LossGuard.Losses losses = guard.ofDeleting(realm, effects);
+    if (!force && !realm.users().isEmpty()) {
+      throw hasUsers(realm, losses.descriptions());
     }
+    losses.requireForce(call);
     context
         .changes()
         .run(
             draft -> {
               if (!force && !existing(draft, realm.uri()).users().isEmpty()) {
-                throw hasUsers(realm, "");
+                throw hasUsers(realm, List.of());
               }
               draft.remove(realm.uri());
               effects.forEach(HistoryDependents.Effect::countWithRealm);
             });
+    losses.reportDiscarded(call);
     effects.forEach(effect -> effect.report(call));
     return null;
   }
 
-  private static AdminException hasUsers(Realm realm, String clause) {
+  private static AdminException hasUsers(Realm realm, List<String> losses) {
+    String clause =
+        losses.isEmpty() ? "" : ", and deleting it would discard " + PartialDocument.some(losses);
     return new AdminException(
         "active_users",
         "the realm " + realm + " has users" + clause + "; delete it with force=true");

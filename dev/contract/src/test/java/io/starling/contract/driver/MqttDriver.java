@@ -114,7 +114,7 @@ class MqttDriver implements Driver {
 
     @Override
     public void delete() {
-      tenant.call("mqtt.session.delete", Tenant.REALM, inbox.name());
+      tenant.force("mqtt.session.delete", Tenant.REALM, inbox.name());
     }
   }
 }

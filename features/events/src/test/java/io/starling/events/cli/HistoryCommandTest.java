@@ -54,7 +54,8 @@ class HistoryCommandTest extends NodeCommands {
     assertThat(history().get("time")).isEqualTo("7d");
     assertThat(history().get("stored_events")).as("a change keeps the events").isEqualTo(1L);
 
-    done("history", "delete", "realm1", TOPIC);
+    assertThat(run("history", "delete", "realm1", TOPIC).err()).contains("1 event", "--force");
+    assertThat(run("history", "delete", "realm1", TOPIC, "--force").err()).contains("discarded");
     assertThat(done("history", "list", "realm1", "--json")).doesNotContain(TOPIC);
   }
 

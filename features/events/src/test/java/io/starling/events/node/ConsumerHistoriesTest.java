@@ -68,6 +68,14 @@ class ConsumerHistoriesTest {
     return ann.call("starling." + procedure, args).join().value();
   }
 
+  private void deleteHistory() {
+    ann.call(
+            CallRequest.to("starling.history.delete")
+                .withArgs(TOPIC)
+                .withKwargs(Map.of("force", true)))
+        .join();
+  }
+
   private void createConsumer() {
     admin("consumer.create", Map.of("name", "billing", "topic", TOPIC, "procedure", PROCEDURE));
   }
@@ -116,7 +124,7 @@ class ConsumerHistoriesTest {
     publish(6, 7);
     awaitEachOnce(7);
 
-    admin("history.delete", TOPIC);
+    deleteHistory();
 
     publish(8, 8);
     awaitEachOnce(8);
@@ -248,7 +256,7 @@ class ConsumerHistoriesTest {
     publish(1, 3);
     await().until(() -> processed.size() == 2);
 
-    admin("history.delete", TOPIC);
+    deleteHistory();
     publish(4, 4);
     release.complete(null);
 

@@ -95,7 +95,11 @@ class HistoryLifecycleTest {
         publish(other, "old of b");
       }
 
-      root.call("starling.history.delete", "shop", TOPIC).join();
+      root.call(
+              CallRequest.to("starling.history.delete")
+                  .withArgs("shop", TOPIC)
+                  .withKwargs(Map.of("force", true)))
+          .join();
       setHistory(root, 2);
       publish(one, "new of a");
       awaitEvents(one, "new of a");
@@ -146,7 +150,12 @@ class HistoryLifecycleTest {
       try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
         publish(other, "before");
       }
-      one.administrator().call("starling.history.delete", "shop", TOPIC).join();
+      one.administrator()
+          .call(
+              CallRequest.to("starling.history.delete")
+                  .withArgs("shop", TOPIC)
+                  .withKwargs(Map.of("force", true)))
+          .join();
     }
     try (TestNode alone = TestNode.start(second, REALMS, TestNode.clustered("b", NO_WAIT))) {
       publish(alone, "after");

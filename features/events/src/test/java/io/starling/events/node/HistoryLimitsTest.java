@@ -3,6 +3,7 @@ package io.starling.events.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
@@ -106,7 +107,12 @@ class HistoryLimitsTest {
     assertThat(client.history("com.a", 1).join().events()).hasSize(1);
     assertThat(TestNode.outcome(administrator, "starling.node.status")).contains("history_indexes");
 
-    administrator.call("starling.history.delete", "com.home", "com.", "prefix").join();
+    administrator
+        .call(
+            CallRequest.to("starling.history.delete")
+                .withArgs("com.home", "com.", "prefix")
+                .withKwargs(Map.of("force", true)))
+        .join();
     await()
         .until(
             () ->

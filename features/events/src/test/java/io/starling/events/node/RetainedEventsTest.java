@@ -4,6 +4,7 @@ import static io.starling.node.NodeInternals.awaitSpread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
@@ -198,7 +199,11 @@ class RetainedEventsTest {
         retain(other, "com.shop.secret", "old tenant");
         await().until(() -> retained(one).equals(List.of("old tenant")));
       }
-      root.call("starling.realm.delete", "shop").join();
+      root.call(
+              CallRequest.to("starling.realm.delete")
+                  .withArgs("shop")
+                  .withKwargs(Map.of("force", true)))
+          .join();
       root.call("starling.realm.create", OPEN_SHOP).join();
       retain(one, "com.shop.open", "new tenant");
 

@@ -62,8 +62,13 @@ final class SessionCommand {
       description = "Deletes a session with its queued messages, and disconnects its client.")
   int delete(
       @Mixin AdminOptions admin,
+      @Option(names = "--force", description = "Deletes it even if it has queued messages.")
+          boolean force,
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = SESSION, description = SESSION_HELP) String session) {
-    return admin.run("mqtt.session.delete", List.of(realm, session));
+    return admin.run(
+        "mqtt.session.delete",
+        List.of(realm, session),
+        AdminOptions.given("force", force ? true : null));
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.mqtt.node;
 
 import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.text;
 
 import io.starling.administration.AdminCall;
@@ -104,6 +105,7 @@ public final class SessionProcedures {
             .at("GET " + SESSIONS + "/{id}"),
         ofRealm("mqtt.session.delete", this::delete, text("id"))
             .returns("{id: string, client_id: string, discarded: integer}")
+            .keywords(flag("force"))
             .tells("mqtt.session.deleted")
             .at("DELETE " + SESSIONS + "/{id}"),
         ofRealm("mqtt.group.list", this::groups)
@@ -143,6 +145,13 @@ public final class SessionProcedures {
     Session session = named(call);
     String clientId = session.record().owner().clientId();
     call.about(clientId);
+    int queued = session.backlog().messages();
+    if (queued > 0 && !call.flagKeyword("force")) {
+      throw AdminException.invalid(
+          "nothing was changed: this change needs --force, because it would discard "
+              + queued
+              + (queued == 1 ? " queued message" : " queued messages"));
+    }
     CompletableFuture<Boolean> deleted = new CompletableFuture<>();
     long discarded = queries.ask(store -> store.delete(session.id(), deleted::complete));
     if (!StoreQueries.await(deleted)) {

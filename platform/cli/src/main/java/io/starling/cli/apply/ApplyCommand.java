@@ -52,8 +52,8 @@ public class ApplyCommand implements Callable<Integer> {
       description =
           "Also deletes users, groups, sources and grants that are not in the file, and"
               + " resets omitted settings to their defaults. Users keep their passwords, and"
-              + " disabled users stay disabled. Documents such as consumers are deleted only"
-              + " if the file has a list for that kind of document.")
+              + " disabled users stay disabled. Histories, and documents such as consumers, are"
+              + " deleted only if the file has a list of their kind.")
   private boolean prune;
 
   @Option(
@@ -73,7 +73,7 @@ public class ApplyCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "Applies the file even if that discards waiting data, or groups of kept users.")
+      description = "Applies the file even if that discards data, or groups of kept users.")
   private boolean force;
 
   @Option(names = "--yes", description = ChangeList.YES)

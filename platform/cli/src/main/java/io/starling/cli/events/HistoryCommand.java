@@ -99,7 +99,11 @@ public final class HistoryCommand {
                   "When an acknowledgement waits for a replica in another zone. sync: whenever such"
                       + " a replica is reachable. strict: always. async: only if the node's own"
                       + " zone has too few nodes.")
-          @Nullable String zoneReplication) {
+          @Nullable String zoneReplication,
+      @Option(
+              names = "--force",
+              description = "Allows --no-durable even if the history has events.")
+          boolean force) {
     return admin.run(
         "history.set",
         List.of(
@@ -114,7 +118,8 @@ public final class HistoryCommand {
                 "copies", copies,
                 "copies_missing", copiesMissing,
                 "full", full,
-                "zone_replication", zoneReplication)));
+                "zone_replication", zoneReplication)),
+        AdminOptions.given("force", force ? true : null));
   }
 
   @Command(
@@ -136,10 +141,7 @@ public final class HistoryCommand {
   int delete(
       @Mixin AdminOptions admin,
       @Mixin Said history,
-      @Option(
-              names = "--force",
-              description = "Deletes it even if consumers or bridges lose unread events.")
-          boolean force) {
+      @Option(names = "--force", description = "Deletes it even if it has events.") boolean force) {
     return admin.run(
         "history.delete", history.name(), AdminOptions.given("force", force ? true : null));
   }

@@ -94,8 +94,17 @@ public final class RealmCommand {
           "Changes a realm's settings, and adds or replaces the users, groups, sources"
               + " and grants in the file.")
   int update(
-      @Mixin AdminOptions admin, @Mixin Said said, @Parameters(paramLabel = "REALM") String uri) {
-    return admin.run("realm.update", List.of(uri, said.document(null)));
+      @Mixin AdminOptions admin,
+      @Mixin Said said,
+      @Option(
+              names = "--force",
+              description = "Takes a history off the disk even if it has events.")
+          boolean force,
+      @Parameters(paramLabel = "REALM") String uri) {
+    return admin.run(
+        "realm.update",
+        List.of(uri, said.document(null)),
+        AdminOptions.given("force", force ? true : null));
   }
 
   @Command(
@@ -105,7 +114,8 @@ public final class RealmCommand {
       @Mixin AdminOptions admin,
       @Option(
               names = "--force",
-              description = "Deletes the realm even if it has users or waiting events.")
+              description =
+                  "Deletes the realm even if it has users, events, tasks or queued messages.")
           boolean force,
       @Parameters(paramLabel = "REALM") String uri) {
     try (AdminOptions.Session session = admin.session()) {

@@ -1,0 +1,104 @@
+package io.starling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.cli.launch.CommandSet;
+import io.starling.cli.testing.CommandRun;
+import io.starling.client.ClientConfig;
+import io.starling.client.PublishRequest;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import io.starling.distribution.cli.AllCommands;
+import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** {@code apply} discards nothing by default, and changes nothing if any part of its file fails. */
+@FullTier
+class RealmFilesTest extends NodeCommands {
+
+  @Override
+  protected CommandSet commands() {
+    return AllCommands.SET;
+  }
+
+  private String realms(String... realms) throws IOException {
+    return file("realms.yaml", String.join("\n---\n", realms)).toString();
+  }
+
+  private void assertApplies(String... arguments) {
+    CommandRun diff =
+        run(Stream.concat(Stream.of("diff"), Stream.of(arguments)).toArray(String[]::new));
+    CommandRun apply =
+        run(Stream.concat(Stream.of("apply"), Stream.of(arguments)).toArray(String[]::new));
+
+    assertThat(apply.code()).as(apply.err()).isEqualTo(ExitCode.DONE);
+    assertThat(diff.out()).as(diff.err()).isEqualTo(apply.out());
+  }
+
+  @Test
+  void historiesAreMergedByEntry() throws IOException {
+    done("history", "set", "realm1", "com.orders", "--durable", "--time=90d");
+    done("history", "set", "realm1", "com.audit", "--durable");
+    done("history", "set", "realm1", "com.empty", "--durable");
+    try (WampClient client = WampClient.connect(url(), "realm1").join()) {
+      client.publish(PublishRequest.to("com.audit").withAcknowledge()).join();
+    }
+    String orders = "{uri: realm1, security_enabled: false, event_history: [%s]}";
+    String file = realms(orders.formatted("{uri: com.orders, size: 2MiB}"));
+
+    assertThat(run("apply", file).err()).contains("keeps", "com.audit", "com.empty");
+    assertThat(done("history", "list", "realm1")).contains("com.audit", "com.empty");
+    assertThat(done("history", "get", "realm1", "com.orders")).contains("2MiB", "90d", "yes");
+
+    failed("1 event of the history exact com.audit", "apply", "--prune", file);
+    assertApplies("--prune", realms(orders.formatted("{uri: com.audit, durable: true}")));
+    assertThat(done("history", "list", "realm1")).doesNotContain("com.empty", "com.orders");
+    assertApplies("--prune", "--force", realms(orders.formatted("")));
+    assertThat(done("history", "list", "realm1")).doesNotContain("com.audit");
+  }
+
+  @Test
+  void theDeliveryExampleStartsAgainWithADeadLetter() throws IOException {
+    List<String> files;
+    try (Stream<Path> all = Files.list(Path.of("../examples/delivery/realm"))) {
+      files = all.map(Path::toString).sorted().toList();
+    }
+    files.forEach(this::assertApplies);
+    try (WampClient backend =
+        WampClient.connect(
+                ClientConfig.builder(url(), "delivery")
+                    .authentication(Authentication.password("backend", "open sesame"))
+                    .build())
+            .join()) {
+      backend
+          .register(
+              "delivery.charge",
+              _ -> {
+                throw new IllegalStateException("the bank is offline");
+              })
+          .join();
+      backend.publish(PublishRequest.to("delivery.orders.ada.placed").withAcknowledge()).join();
+      await().atMost(Duration.ofMinutes(1)).until(this::hasDeadLetter);
+    }
+
+    for (String file : files) {
+      CommandRun again = run("apply", file);
+      assertThat(again.out()).as(again.err()).isEqualTo("nothing differs\n");
+    }
+
+    assertThat(hasDeadLetter()).isTrue();
+  }
+
+  private boolean hasDeadLetter() {
+    return done("consumer", "dead-letters", "list", "delivery", "billing", "--json")
+        .contains("dead_letter_publication");
+  }
+}
