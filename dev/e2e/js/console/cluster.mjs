@@ -30,11 +30,11 @@ export const MARKUP = '<img src=x onerror=alert(1)><b>bold';
 export const LONG = `com.shop.${'warehouse_of_the_northern_region'.repeat(5)}.restocked`;
 
 /** Calls a procedure of administration without the console. */
-export async function administer(procedure, args = [], node = a) {
+export async function administer(procedure, args = [], node = a, kwargs = {}) {
   const response = await fetch(`http://${node['admin-http']}/services/call`, {
     method: 'POST',
     headers: { Authorization: `Basic ${btoa(`${ADMINISTRATOR}:${PASSWORD}`)}`, 'Content-Type': 'application/json' },
-    body: JSON.stringify({ procedure: `starling.${procedure}`, args }),
+    body: JSON.stringify({ procedure: `starling.${procedure}`, args, kwargs }),
   });
   const body = await response.json();
   if (!response.ok) {

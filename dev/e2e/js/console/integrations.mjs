@@ -25,7 +25,7 @@ export async function deleteMqttSession(night, publisher) {
   await inspect(night, 'mqtt');
   await night.follow('scanner-7');
   await night.sees('com/shop/picks');
-  await night.change('Delete');
+  await night.change('Delete', { 'If messages are queued': 'discard' });
   await night.sees('This realm has no persistent MQTT sessions.');
 }
 
@@ -56,7 +56,7 @@ export async function repairWebhook(night, publisher) {
     await night.change('Delete');
     await night.sees('This realm has no webhooks.');
     for (const topic of ['com.shop.shipped', 'webhook.partner.dead_letters']) {
-      await administer('history.delete', [REALM, topic]);
+      await administer('history.delete', [REALM, topic], a, { force: true });
     }
   } finally {
     receiver.close();

@@ -3,7 +3,7 @@ import { ask, call, Refusal } from '../api'
 import { find, present } from '../few'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { ConsumerView } from '../model'
-import { Act, Change, Opener, Pause } from '../parts/change'
+import { Act, Change, Force, Opener, Pause } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Count, Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
@@ -316,17 +316,6 @@ function Delete({ realm, consumer, close, onDone }: Dialog & { consumer: Consume
       <p>Its position is deleted. The events stay in their history.</p>
       <Force value={force} onChoose={setForce} />
     </Change>
-  )
-}
-
-export function Force({ value, onChoose }: { value: boolean; onChoose: (force: boolean) => void }) {
-  return (
-    <Choice
-      label="If unprocessed events would be lost"
-      of={['refuse', 'discard']}
-      value={value ? 'discard' : 'refuse'}
-      onChoose={(choice) => onChoose(choice === 'discard')}
-    />
   )
 }
 

@@ -149,6 +149,7 @@ function Acts({ realm, history, reload }: { realm: string; history: History; rel
         label="Delete"
         does="history.delete"
         args={[realm, uri, match]}
+        forceLabel="If it has events"
         title={`Delete the history “${uri}”?`}
         isDanger
         before={{ uri, match, events }}

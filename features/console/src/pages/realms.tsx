@@ -148,12 +148,13 @@ function Acts({ realm, reload }: { realm: Realm; reload: () => void }) {
         label="Delete"
         does="realm.delete"
         args={[realm.uri]}
+        forceLabel="If it has users or data"
         title={`Delete the realm “${realm.uri}”?`}
         isDanger
         before={{ uri: realm.uri, description: realm.description }}
         onDone={() => go(to('realms'))}
       >
-        <p>All its sessions are closed. A realm with users cannot be deleted: delete the users first.</p>
+        <p>All its sessions are closed. This cannot be undone.</p>
       </Act>
     </>
   )

@@ -4,7 +4,7 @@ import { present } from '../few'
 import { textsOf, WEBHOOK_PREFIX } from '../integrations'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { AddedWebhook, ConsumerView, WebhookAttempt } from '../model'
-import { Act, Change, changed, Opener } from '../parts/change'
+import { Act, Change, changed, Force, Opener } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
@@ -12,14 +12,7 @@ import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
 import { go, to } from '../route'
 import { count, moment } from '../text'
-import {
-  backlogColumns,
-  ConsumerProblem,
-  ConsumerState,
-  DeadLetterCount,
-  Force,
-  nextAttempt,
-} from './consumers'
+import { backlogColumns, ConsumerProblem, ConsumerState, DeadLetterCount, nextAttempt } from './consumers'
 import { MATCHES, resource } from './grants'
 
 /** A webhook is a consumer and a connector with the same `name`. Its own name is `webhook`. */

@@ -5,6 +5,7 @@ import { type Answer, ask, type Refusal } from '../api'
 import { asRefusal } from '../load'
 import { useMay } from '../rights'
 import { labelOf, plain } from '../text'
+import { Choice } from './fields'
 import { Failure } from './page'
 
 /** A button that opens a dialog, for those who may do what it is for. */
@@ -38,11 +39,15 @@ export function Act({
   label,
   does,
   args,
+  forceLabel,
+  children,
   ...change
 }: {
   label: string
   does: string
   args: unknown[]
+  /** Offers the keyword `force` under this label. */
+  forceLabel?: string
   title: string
   isDanger?: boolean
   before?: object
@@ -50,6 +55,7 @@ export function Act({
   onDone: () => void
   children?: ComponentChildren
 }) {
+  const [force, setForce] = useState(false)
   return (
     <Opener label={label} does={does} isDanger={change.isDanger ?? false}>
       {(close) => (
@@ -57,11 +63,37 @@ export function Act({
           {...change}
           onDone={() => change.onDone()}
           verb={label}
-          apply={() => ask(does, args)}
-          close={close}
-        />
+          apply={() => ask(does, args, force ? { force } : {})}
+          close={() => {
+            setForce(false)
+            close()
+          }}
+        >
+          {children}
+          {forceLabel && <Force label={forceLabel} value={force} onChoose={setForce} />}
+        </Change>
       )}
     </Opener>
+  )
+}
+
+/** Lets the user allow a change that discards data. */
+export function Force({
+  label = 'If unprocessed events would be lost',
+  value,
+  onChoose,
+}: {
+  label?: string
+  value: boolean
+  onChoose: (force: boolean) => void
+}) {
+  return (
+    <Choice
+      label={label}
+      of={['refuse', 'discard']}
+      value={value ? 'discard' : 'refuse'}
+      onChoose={(choice) => onChoose(choice === 'discard')}
+    />
   )
 }
 
