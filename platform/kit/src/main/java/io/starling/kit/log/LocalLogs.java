@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -327,6 +328,21 @@ public final class LocalLogs implements AutoCloseable {
             .log("skipping a durable history's replica that cannot be opened");
       }
     }
+  }
+
+  /**
+   * Like {@link #replicas}, for ended own sequences. Fails if one is on disk but cannot be opened.
+   */
+  synchronized List<LocalLog> ended(Set<Long> sequences) throws IOException {
+    Map<ReplicaName, LocalLog> all = replicasByName();
+    for (long sequence : sequences) {
+      ReplicaName name = ReplicaName.of(sequence);
+      if (!all.containsKey(name) && files.in(name).folder().exists()) {
+        openReplica(name, 1, all);
+        discoveredReplicas.incrementAndGet();
+      }
+    }
+    return replicas().stream().filter(log -> sequences.contains(log.sequence())).toList();
   }
 
   private LocalLog openReplica(ReplicaName name, long first, Map<ReplicaName, LocalLog> all)

@@ -147,12 +147,7 @@ final class Repair {
       return CompletableFuture.completedFuture(null);
     }
     RepairPass pass = RepairPass.ofRepair(context, to, holders, wanted, () -> {});
-    return pass.replicate(
-            () -> {
-              List<LogRange> ranges = rangesOf(context.local().replicas());
-              ranges.removeIf(range -> !sequences.contains(range.log().sequence()));
-              return ranges;
-            })
+    return pass.replicate(() -> rangesOf(context.local().ended(sequences)))
         .thenRun(pass::requireComplete);
   }
 
