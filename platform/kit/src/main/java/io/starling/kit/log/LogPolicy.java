@@ -12,15 +12,33 @@ import java.time.Duration;
  * @param copies the number of nodes that store each entry, including its origin
  * @param isStrict whether entries stay unconfirmed while fewer nodes are reachable
  * @param zones whether confirmations wait for another zone
+ * @param skipsLateNodes whether one replica is enough for a confirmation while the others are late
  */
 public record LogPolicy(
-    int entriesMax, long bytesMax, Duration ageMax, int copies, boolean isStrict, ZoneRule zones) {
+    int entriesMax,
+    long bytesMax,
+    Duration ageMax,
+    int copies,
+    boolean isStrict,
+    ZoneRule zones,
+    boolean skipsLateNodes) {
 
   /** Checks that a rule that requires another zone has a replica to put there. */
   public LogPolicy {
     if (zones == ZoneRule.STRICT && copies < 2) {
       throw new IllegalArgumentException("a replica in another zone needs at least 2 copies");
     }
+  }
+
+  /** Creates a policy whose confirmations wait for all copies. */
+  public LogPolicy(
+      int entriesMax,
+      long bytesMax,
+      Duration ageMax,
+      int copies,
+      boolean isStrict,
+      ZoneRule zones) {
+    this(entriesMax, bytesMax, ageMax, copies, isStrict, zones, false);
   }
 
   /** Creates a policy with {@link ZoneRule#SYNC}. */
@@ -34,7 +52,7 @@ public record LogPolicy(
   }
 
   Quorum quorum() {
-    return new Quorum(copies - 1, isStrict, zones);
+    return new Quorum(copies - 1, isStrict, zones, skipsLateNodes);
   }
 
   /** Returns a policy for files that are only inspected or restored. */

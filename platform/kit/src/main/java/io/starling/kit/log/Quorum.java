@@ -5,10 +5,11 @@ package io.starling.kit.log;
  *
  * @param replicas how many of them should store each entry
  * @param isStrict whether entries stay unconfirmed while fewer are reachable
+ * @param skipsLateNodes see {@link LogPolicy#skipsLateNodes}
  */
-record Quorum(int replicas, boolean isStrict, ZoneRule zones) {
+record Quorum(int replicas, boolean isStrict, ZoneRule zones, boolean skipsLateNodes) {
 
-  static final Quorum NONE = new Quorum(0, false, ZoneRule.SYNC);
+  static final Quorum NONE = new Quorum(0, false, ZoneRule.SYNC, false);
 
   /** See {@link LogPolicy#requiresReplicas}. */
   boolean isRequired() {

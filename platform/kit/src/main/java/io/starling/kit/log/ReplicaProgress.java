@@ -1,6 +1,9 @@
 package io.starling.kit.log;
 
 import io.starling.router.port.RemoteNode;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What the origin knows of another node that has a replica of its sequence, or may get one.
@@ -21,6 +24,19 @@ final class ReplicaProgress {
 
   static final int BATCHES_IN_FLIGHT_MAX = 4;
 
+  /** A node that takes longer to answer is late. A standby's first answer has half of that. */
+  static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** How long a late node cannot stand by, so that two slow nodes do not keep taking turns. */
+  private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** See {@link LateReplicas}. */
+  private enum Standby {
+    NO,
+    ASKED,
+    READY
+  }
+
   final RemoteNode node;
 
   /** The number of its last entry, {@link #UNKNOWN}, or a negative answer. */
@@ -34,7 +50,12 @@ final class ReplicaProgress {
   /** Whether its next message is a question, instead of entries. */
   boolean isToBeAsked = true;
 
-  int batchesInFlight;
+  /** When each unanswered message was sent, oldest first. */
+  private final Deque<Long> inFlight = new ArrayDeque<>(BATCHES_IN_FLIGHT_MAX);
+
+  private boolean isLate;
+  private long lateAtNanos;
+  private Standby standby = Standby.NO;
 
   /** The number of the last entry that it will have if it stores the batches in flight. */
   long sent = UNKNOWN;
@@ -59,16 +80,71 @@ final class ReplicaProgress {
         && isAwaited
         && !isToBeAsked
         && sent == first - 1
-        && batchesInFlight < BATCHES_IN_FLIGHT_MAX;
+        && inFlight.size() < BATCHES_IN_FLIGHT_MAX;
+  }
+
+  boolean owesAnswer() {
+    return !inFlight.isEmpty();
+  }
+
+  /** Notes a message, after which the node will have the entries up to a number. */
+  void sending(long upTo, long nowNanos) {
+    inFlight.add(nowNanos);
+    sent = upTo;
+  }
+
+  /** Returns whether an answer was overdue since the node last stored entries in time. */
+  boolean isLate() {
+    return isLate;
+  }
+
+  /** Returns the time until an answer is overdue, which is not positive if it is. */
+  long nanosLeft(long nowNanos) {
+    long allowed = standby == Standby.ASKED ? LATE_NANOS / 2 : LATE_NANOS;
+    return inFlight.isEmpty() ? Long.MAX_VALUE : inFlight.element() + allowed - nowNanos;
+  }
+
+  /** Returns false, and marks the node as late, if an answer is overdue. */
+  boolean checkDelay(long nowNanos) {
+    if (nanosLeft(nowNanos) > 0) {
+      return true;
+    }
+    isLate = true;
+    lateAtNanos = nowNanos;
+    return false;
+  }
+
+  boolean mayStandBy(long nowNanos) {
+    return !isLate || nowNanos - lateAtNanos >= REST_NANOS;
+  }
+
+  void setStandby(boolean isWanted) {
+    if (!isWanted) {
+      standby = Standby.NO;
+    } else if (standby == Standby.NO) {
+      standby = Standby.ASKED;
+      isToBeAsked = true;
+      isLate = false;
+    }
+  }
+
+  /** Returns whether it gets entries because a chosen node is late. */
+  boolean standsBy() {
+    return standby == Standby.READY;
   }
 
   /** Takes the number of its last entry, or a refusal. */
-  void answered(long reached, boolean hasStored) {
+  void answered(long reached, boolean hasStored, long nowNanos) {
+    if (checkDelay(nowNanos)) {
+      isLate &= !hasStored;
+      standby = standby == Standby.ASKED ? Standby.READY : standby;
+    }
     isCompared |= reached == 0 || (reached > 0 && claimed > 0);
     claimed = isCompared ? 0 : Math.max(reached, 0);
     last = claimed > 0 ? UNKNOWN : reached;
     isStreaming = hasStored;
-    if (--batchesInFlight == 0) {
+    inFlight.poll();
+    if (inFlight.isEmpty()) {
       sent = last;
     }
   }

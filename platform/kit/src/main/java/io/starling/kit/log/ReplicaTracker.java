@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -34,7 +35,7 @@ final class ReplicaTracker {
     PENDING,
     /** No node has an entry that the origin lacks. */
     COMPLETE,
-    /** A node has such entries, or cannot be asked. */
+    /** A node has such entries, cannot be asked, or is late. */
     INCOMPLETE
   }
 
@@ -77,6 +78,12 @@ final class ReplicaTracker {
 
   /** The sequences that ended with unconfirmed entries. Safe for all threads. */
   private final Set<Long> ended = ConcurrentHashMap.newKeySet();
+
+  private final LongSupplier nanoTime;
+
+  ReplicaTracker(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
 
   List<ReplicaProgress> nodes() {
     return nodes;
@@ -175,7 +182,7 @@ final class ReplicaTracker {
 
   /** Takes a node's answer, and returns whether the node needs no further message. */
   boolean answered(ReplicaProgress node, long reached, boolean hasStored) {
-    node.answered(reached, hasStored);
+    node.answered(reached, hasStored, nanoTime.getAsLong());
     notice.answered(node);
     if (node.isInOtherZone() && node.last <= last && nodes.contains(node)) {
       neededInOtherZone = Math.max(neededInOtherZone, node.last + 1);
@@ -224,9 +231,13 @@ final class ReplicaTracker {
     if (isOriginOutdated()) {
       return Verdict.INCOMPLETE;
     }
-    if (nodes.stream()
-        .anyMatch(node -> node.last == ReplicaProgress.UNKNOWN || node.batchesInFlight > 0)) {
-      return Verdict.PENDING;
+    List<ReplicaProgress> silent =
+        nodes.stream().filter(it -> it.last == ReplicaProgress.UNKNOWN || it.owesAnswer()).toList();
+    if (!silent.isEmpty()) {
+      boolean hasOther = silent.size() < nodes.size();
+      return hasOther && silent.stream().allMatch(ReplicaProgress::isLate)
+          ? Verdict.INCOMPLETE
+          : Verdict.PENDING;
     }
     return nodes.stream().allMatch(node -> node.last >= 0) ? Verdict.COMPLETE : Verdict.INCOMPLETE;
   }
@@ -239,10 +250,7 @@ final class ReplicaTracker {
         chosen(quorum).stream()
             .filter(node -> node.isReadyFor(first) && keepsUp.test(node.node))
             .toList();
-    for (ReplicaProgress node : ready) {
-      node.batchesInFlight++;
-      node.sent = last;
-    }
+    ready.forEach(node -> node.sending(last, nanoTime.getAsLong()));
     return ready;
   }
 
@@ -254,8 +262,12 @@ final class ReplicaTracker {
     counted = quorum.replicas();
     needed = Math.max(needed, oldest); // Evicted entries need no replicas.
     neededInOtherZone = Math.max(neededInOtherZone, oldest);
+    long now = nanoTime.getAsLong();
+    nodes.forEach(node -> node.checkDelay(now));
     List<ReplicaProgress> chosen = new ArrayList<>(chosen(quorum));
-    chosen.addAll(place(byProgress(), quorum)); // A lagging node in a better zone catches up.
+    assignStandbys(chosen, quorum, now);
+    // A lagging node in a better zone catches up.
+    chosen.addAll(ReplicaPlacement.choose(byProgress(), node -> node.node, quorum));
     if (quorum.zones() == ZoneRule.ASYNC) {
       bestInOtherZone().ifPresent(chosen::add);
     }
@@ -267,17 +279,45 @@ final class ReplicaTracker {
       long first = firstFor(node, oldest, quorum);
       boolean lacksEntries = first <= last;
       node.isAwaited |= !lacksEntries;
-      boolean getsEntries = lacksEntries && chosen.contains(node) && canStore(node, first);
+      boolean getsEntries =
+          lacksEntries && (chosen.contains(node) || node.standsBy()) && canStore(node, first);
       node.isToBeAsked |= notice.isDue(node) && !getsEntries;
       boolean isAsked = node.isToBeAsked || node.claimed > 0;
-      if (node.batchesInFlight == 0 && (isAsked || getsEntries)) {
+      if (!node.owesAnswer() && (isAsked || getsEntries)) {
         notice.sending(node);
-        node.batchesInFlight++;
-        node.sent = ReplicaProgress.UNKNOWN;
+        node.sending(ReplicaProgress.UNKNOWN, now);
         due.add(node);
       }
     }
     return due;
+  }
+
+  private void assignStandbys(List<ReplicaProgress> chosen, Quorum quorum, long now) {
+    List<ReplicaProgress> standbys =
+        isDelayedByLateNode(chosen)
+            ? LateReplicas.standbys(chosen, byProgress(), quorum, now)
+            : List.of();
+    nodes.forEach(node -> node.setStandby(standbys.contains(node)));
+  }
+
+  private boolean isDelayedByLateNode(List<ReplicaProgress> chosen) {
+    return chosen.stream().anyMatch(node -> node.isLate() && node.last < last);
+  }
+
+  /** Asks the refusing nodes again if a standby is needed. */
+  void askRefusingIfDelayed(Quorum quorum) {
+    if (isDelayedByLateNode(chosen(quorum))) {
+      nodes.forEach(node -> node.isToBeAsked |= node.isRefusing());
+    }
+  }
+
+  /** Returns the time until the next answer becomes overdue. */
+  long nanosUntilLate() {
+    long now = nanoTime.getAsLong();
+    return nodes.stream()
+        .mapToLong(node -> node.nanosLeft(now))
+        .filter(left -> left > 0)
+        .reduce(Long.MAX_VALUE, Math::min);
   }
 
   /** Returns the number of the first entry that a node gets next. */
@@ -287,7 +327,8 @@ final class ReplicaTracker {
     }
     // No replica starts after an unconfirmed entry, because confirmations may wait for it later.
     boolean isAsync = quorum.zones() == ZoneRule.ASYNC && node.isInOtherZone();
-    return Math.max(isAsync ? Math.min(needed, neededInOtherZone) : needed, oldest);
+    long first = isAsync ? Math.min(needed, neededInOtherZone) : needed;
+    return Math.max(node.standsBy() ? Math.min(first, lastSynced) : first, oldest);
   }
 
   /**
@@ -297,14 +338,17 @@ final class ReplicaTracker {
     node.sent = first + count - 1;
     Batch next = unconfirmed.peek();
     long awaited = next == null ? last + 1 : next.last() - next.count() + 1;
-    node.isAwaited = first >= awaited || first + count > synced;
+    // A standby can overtake the late node while it catches up, and must then be waited for.
+    node.isAwaited = first >= awaited || first + count > synced || node.standsBy();
   }
 
   /** Removes the batches that are on enough nodes, or on all that can store them, in order. */
   List<Batch> takeConfirmed(Quorum quorum) {
     List<ReplicaProgress> awaited = chosen(quorum).stream().filter(node -> node.isAwaited).toList();
     int absent = quorum.replicas() - awaited.size();
-    if (absent > 0 && nodes.stream().anyMatch(ReplicaProgress::isUnsettled)) {
+    boolean skipsLate = quorum.skipsLateNodes() && !awaited.isEmpty();
+    if (absent > 0
+        && nodes.stream().anyMatch(node -> node.isUnsettled() && !(skipsLate && node.isLate()))) {
       return List.of();
     }
     missing = absent;
@@ -312,11 +356,14 @@ final class ReplicaTracker {
     if (!canConfirm(quorum) || hasForeignBatch) {
       return List.of();
     }
-    long stored = awaited.stream().mapToLong(node -> node.last).min().orElse(Long.MAX_VALUE);
+    long stored = LateReplicas.storedByAll(awaited);
     if (absent == 0) {
       needed = Math.max(needed, Math.min(stored, last) + 1);
     }
     long upTo = Math.max(stored, needed - 1); // The rest was on enough nodes, or is evicted.
+    if (skipsLate) {
+      upTo = Math.max(upTo, LateReplicas.storedByPrompt(awaited));
+    }
     if (!notice.isComplete() && !Announcements.isSmallCluster(nodes)) {
       upTo = 0; // Readers may still skip this node.
     }
@@ -365,7 +412,7 @@ final class ReplicaTracker {
         candidates.add(node);
       }
     }
-    return place(candidates, quorum);
+    return LateReplicas.choose(candidates, quorum);
   }
 
   private Optional<ReplicaProgress> bestInOtherZone() {
@@ -378,11 +425,8 @@ final class ReplicaTracker {
         .sorted(
             Comparator.comparingLong((ReplicaProgress node) -> node.last)
                 .reversed()
+                .thenComparing(node -> node.isLate() && node.last > 0)
                 .thenComparingInt(node -> ReplicaPlacement.rank(node.node, sequence)))
         .toList();
-  }
-
-  private static List<ReplicaProgress> place(List<ReplicaProgress> candidates, Quorum quorum) {
-    return ReplicaPlacement.choose(candidates, node -> node.node, quorum);
   }
 }

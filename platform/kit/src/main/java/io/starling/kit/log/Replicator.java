@@ -4,6 +4,7 @@ import io.starling.kit.log.ReplicaTracker.Verdict;
 import io.starling.router.port.RemoteNode;
 import io.starling.store.log.JournalEntry;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +54,7 @@ final class Replicator {
   private final Listener listener;
 
   // Guarded by this.
-  private final ReplicaTracker tracker = new ReplicaTracker();
+  private final ReplicaTracker tracker;
   private final Announcements announcements = new Announcements();
   private final RecentBatches recent = new RecentBatches();
 
@@ -66,6 +67,7 @@ final class Replicator {
   Replicator(LogContext context, Listener listener) {
     this.context = context;
     this.listener = listener;
+    this.tracker = new ReplicaTracker(context.scheduler()::nanoTime);
   }
 
   /** Returns whether as many nodes can store the next entry as the policy requires. */
@@ -80,7 +82,7 @@ final class Replicator {
 
   /** Returns whether a node has yet to answer a message. */
   synchronized boolean awaitsAnswer() {
-    return tracker.nodes().stream().anyMatch(node -> node.batchesInFlight > 0);
+    return tracker.nodes().stream().anyMatch(ReplicaProgress::owesAnswer);
   }
 
   synchronized boolean lacksReplicas() {
@@ -190,6 +192,9 @@ final class Replicator {
     if (current != null && current.isInDoubt() && context.network().isWhole()) {
       checkDoubt(current);
     }
+    if (awaitsReplicas()) {
+      watchDelays();
+    }
     if (!hasEnoughNodes()) {
       context.scheduler().read(this::askAll);
     } else if (tracker.owesOtherZone(context.quorum())) {
@@ -199,6 +204,15 @@ final class Replicator {
       resume();
     } else if (awaitsReplicas() || !canConfirm() || mayHaveLostRequiredNode()) {
       resume();
+    }
+  }
+
+  /** Looks for a standby as soon as a node is late, which may be before the next tick. */
+  private void watchDelays() {
+    tracker.askRefusingIfDelayed(context.quorum());
+    long left = tracker.nanosUntilLate();
+    if (left < ReplicaProgress.LATE_NANOS / 2) {
+      context.scheduler().writeLater(this::resume, Duration.ofNanos(left).plusMillis(1));
     }
   }
 

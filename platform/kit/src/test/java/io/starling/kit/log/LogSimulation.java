@@ -38,6 +38,8 @@ final class LogSimulation {
   /** Longer than the timeout of a request. */
   private static final int FREEZE_MILLIS_MAX = 4_000;
 
+  private static final int BACKLOG_MILLIS_MAX = 6_000;
+
   record Position(long sequence, long number) {}
 
   /** The ids of the confirmed messages, and where all messages were stored. */
@@ -54,6 +56,7 @@ final class LogSimulation {
 
   private int nodesStarted;
   private long lastId;
+  private boolean hasBacklogs;
 
   /** Creates a cluster without zones. */
   LogSimulation(long seed) {
@@ -73,6 +76,11 @@ final class LogSimulation {
 
   LogSimulation withReplicaFirst() {
     lastId = PlainEntries.REPLICA_FIRST_IDS;
+    return this;
+  }
+
+  LogSimulation withBacklogs() {
+    hasBacklogs = true;
     return this;
   }
 
@@ -98,6 +106,10 @@ final class LogSimulation {
   // ------------------------------------------------------------------------ temporary faults
 
   private void step() {
+    if (hasBacklogs && random.nextInt(6) == 0) {
+      any(nodes).setBacklog(random.nextBoolean() ? 0 : random.nextInt(BACKLOG_MILLIS_MAX));
+      time.advance(random.nextInt(3_000));
+    }
     SimulatedNode node = any(nodes);
     switch (random.nextInt(28)) {
       case 0 -> node.cutPower();
@@ -169,6 +181,7 @@ final class LogSimulation {
         node.cutPower();
       }
       node.start();
+      node.setBacklog(0);
     }
     nodes.forEach(node -> nodes.forEach(node::connect));
     time.advance(FREEZE_MILLIS_MAX + 6_000);

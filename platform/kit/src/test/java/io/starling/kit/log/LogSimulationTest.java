@@ -34,6 +34,15 @@ class LogSimulationTest {
     Seeds.sweep(2, seed -> new LogSimulation(seed, rule, zones).run());
   }
 
+  @ParameterizedTest
+  @EnumSource
+  @Sweep
+  void confirmedEntriesSurviveBehindBacklogs(ZoneRule rule) {
+    List<String> zones = List.of("a", "b", "a", "c");
+
+    Seeds.sweep(2, seed -> new LogSimulation(seed, rule, zones).withBacklogs().run());
+  }
+
   @Test
   void aLinkThatIsReplacedDuringAConfirmationDoesNotStallIt() throws IOException {
     new LogSimulation(96).run();

@@ -37,6 +37,7 @@ final class SimulatedNode {
   private final RandomGenerator random;
   private SimulatedFolder folder;
   private @Nullable Process process;
+  private long backlogMillis;
 
   /** Starts a node, and adds it to the members. It has no links yet. */
   SimulatedNode(
@@ -132,6 +133,11 @@ final class SimulatedNode {
     }
   }
 
+  /** Delays the requests to this node from now on. The delay does not count for their timeout. */
+  void setBacklog(long millis) {
+    backlogMillis = millis;
+  }
+
   void connect(SimulatedNode other) {
     if (other != this && isUp() && other.isUp() && !process.links.containsKey(other)) {
       long roundTrip = 2 * millisTo(other.zone);
@@ -222,6 +228,19 @@ final class SimulatedNode {
 
     @Override
     public void send(RemoteNode to, long generation, byte[] message, LongConsumer answer) {
+      long backlog =
+          links.entrySet().stream()
+              .filter(open -> open.getValue() == to)
+              .mapToLong(open -> open.getKey().backlogMillis)
+              .sum();
+      if (backlog == 0) {
+        request(to, generation, message, answer);
+      } else {
+        time.after(backlog, () -> request(to, generation, message, answer));
+      }
+    }
+
+    private void request(RemoteNode to, long generation, byte[] message, LongConsumer answer) {
       CompletableFuture<Long> first = new CompletableFuture<>();
       LongConsumer once =
           last -> {

@@ -85,7 +85,8 @@ class ZoneRuleTest {
         List.of(
             new StubPeer(0, new UUID(0, 0), zone, "a", millis),
             new StubPeer(1, new UUID(0, 1), otherZone, "a", otherMillis));
-    Quorum quorum = new Quorum(1, /* isStrict= */ false, ZoneRule.SYNC);
+    Quorum quorum =
+        new Quorum(1, /* isStrict= */ false, ZoneRule.SYNC, /* skipsLateNodes= */ false);
 
     assertThat(ReplicaPlacement.choose(candidates, node -> node, quorum))
         .containsExactly(candidates.get(chosen));
