@@ -50,6 +50,29 @@ class BackloggedLinkTest extends AlarmScenarios {
     }
   }
 
+  /** Each node is slow in turn, because any one can have the replicas. */
+  @ParameterizedTest
+  @EnumSource(names = {"HISTORY", "VALUE", "TASK", "MQTT", "STORE"})
+  void oneSlowNodeOfThreeDelaysOnlyTheFirstWrite(ItemKind kind) throws Exception {
+    startWith(kind, 3);
+    Host writer = kind == ItemKind.TASK ? taskRunner() : origin;
+    List<Host> others = fleet.hosts.stream().filter(host -> host != writer).toList();
+    for (Host slow : others) {
+      Thread.sleep(Duration.ofSeconds(45));
+      try (Visit at = new Visit(fleet.cluster, writer)) {
+        burst(writer, slow, 40);
+        assertThat(timeToWrite(at)).isLessThan(Duration.ofMillis(2_500));
+        for (int i = 0; i < 5; i++) {
+          assertThat(timeToWrite(at)).isLessThan(Duration.ofMillis(500));
+          Thread.sleep(Duration.ofSeconds(1));
+        }
+      }
+    }
+
+    writer.kill();
+    assertThat(items.missing(others.getFirst())).isEmpty();
+  }
+
   @Test
   void aPublisherWaitsForAShortBurstInEitherDirection() throws Exception {
     startWith(ItemKind.HISTORY);
@@ -138,13 +161,29 @@ class BackloggedLinkTest extends AlarmScenarios {
 
   /** Occupies one direction of the link with events of the realm itself. */
   private void burst(Host from, Host to, int seconds) throws InterruptedException {
-    join(to).subscribe(BURST, _ -> {}).join();
+    String topic = BURST + to.number();
+    join(to).subscribe(topic, _ -> {}).join();
     Thread.sleep(Cluster.REPLICATION);
     WampClient publisher = join(from);
     for (int i = 0; i < seconds; i++) {
-      PublishRequest event = PublishRequest.to(BURST).withArgs("x".repeat(BYTES_PER_SECOND));
+      PublishRequest event = PublishRequest.to(topic).withArgs("x".repeat(BYTES_PER_SECOND));
       publisher.publish(event.withAcknowledge()).join();
     }
+  }
+
+  private Host taskRunner() {
+    List<?> rows = (List<?>) fleet.call(origin, "realm.task.status", Deployment.REALM);
+    Object name = ((Map<?, ?>) rows.getFirst()).get("node");
+    return fleet.hosts.stream()
+        .filter(host -> host.toString().equals(name))
+        .findAny()
+        .orElseThrow();
+  }
+
+  private Duration timeToWrite(Visit at) throws Exception {
+    Duration start = Simulation.current().elapsed();
+    items.writeAt(at, items.kinds());
+    return since(start);
   }
 
   private Duration timeToPublish() {

@@ -11,6 +11,7 @@ import io.starling.kit.log.LogUser;
 import io.starling.kit.log.ReplicatedLog;
 import io.starling.kit.log.ReplicationBatch;
 import io.starling.kit.log.RetentionHold;
+import io.starling.kit.log.ZoneRule;
 import io.starling.kit.report.Subject;
 import io.starling.store.log.JournalEntry;
 import io.starling.tasks.state.Address;
@@ -96,9 +97,9 @@ public final class TaskLog {
     this.commits = new Commits(log, thread, this::readSoon);
   }
 
-  /** Returns the policy for a number of nodes, all of which store every entry. */
+  /** Returns the policy for a number of nodes. All store every entry, but late ones delay none. */
   public static LogPolicy policy(int nodes) {
-    return new LogPolicy(0, NOMINAL_BYTES, Duration.ofMillis(1), nodes, false);
+    return new LogPolicy(0, NOMINAL_BYTES, Duration.ofMillis(1), nodes, false, ZoneRule.SYNC, true);
   }
 
   public TaskTable table() {
@@ -163,7 +164,7 @@ public final class TaskLog {
     return bytes;
   }
 
-  /** Runs an action, never at once, when all reachable nodes have the entries so far on disk. */
+  /** Runs an action, never at once, when the entries so far are confirmed. */
   public void afterCommit(Runnable action) {
     commits.await(action);
   }
