@@ -7,7 +7,7 @@ from collections.abc import Awaitable
 from typing import Self
 
 from e2e.cluster.combined.addresses import Endpoint, Port
-from e2e.cluster.combined.client import LOGIN_SECONDS
+from e2e.cluster.combined.client import LOGIN_SECONDS, repeat_login
 from e2e.cluster.combined.ledger import MQTT_CLIENT, Action, Panel, Realm, Request, Traffic, Visit
 from e2e.cluster.combined.mqtt_client import MQTT, MqttClient, connect
 from e2e.mqtt.packets import Message
@@ -36,9 +36,7 @@ class Dashboard:
     async def open(cls, traffic: Traffic, near: Endpoint, far: Endpoint) -> Self:
         """The panel connects to `far`, and the other clients to `near`."""
         dashboard = cls(f'dashboard{len(traffic.panels)}', near, far)
-        await asyncio.wait([opening := asyncio.create_task(dashboard._open())], timeout=LOGIN_SECONDS)
-        assert opening.done(), f"the noisy realm's MQTT clients are not ready within {LOGIN_SECONDS} s"
-        opening.result()
+        await repeat_login(dashboard._log_in, far)
         traffic.panels.append(dashboard._seen)
         traffic.visits.append(dashboard._seen.visit)
         return dashboard
@@ -58,15 +56,22 @@ class Dashboard:
         while (self._seen.missing_commands or self._seen.is_outdated) and not self._reader.done() and time.monotonic() < deadline:
             await asyncio.sleep(PAUSE_SECONDS)
 
-    async def _open(self) -> None:
+    async def _log_in(self, far: Endpoint) -> bool:
+        try:
+            await asyncio.wait_for(self._connect(far), LOGIN_SECONDS)
+        except OSError:
+            return False
+        self._reader = asyncio.create_task(self._read())
+        return True
+
+    async def _connect(self, far: Endpoint) -> None:
         self._panel, self._controller, self._sensor, self._device = await asyncio.gather(
-            connect(self._far, Port.NOISY_MQTT, f'{self._name}-panel', persistent=True),
+            connect(far, Port.NOISY_MQTT, f'{self._name}-panel', persistent=True),
             connect(self._near, Port.NOISY_MQTT, f'{self._name}-controller'),
             connect(self._near, Port.NOISY_MQTT, f'{self._name}-sensor'),
             connect(self._near, Port.NOISY_MQTT, f'{self._name}-device', will=Message(f'{self._name}/live/status', 'offline')))
         await self._panel.subscribe(f'{self._name}/live/#')
         await self._sensor.publish(f'{self._name}/value', 'old', retain=True)
-        self._reader = asyncio.create_task(self._read())
 
     async def _read(self) -> None:
         with contextlib.suppress(OSError):
