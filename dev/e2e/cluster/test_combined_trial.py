@@ -14,13 +14,14 @@ import zlib
 
 import pytest
 
-from e2e.cluster.combined import apart, fixed, shipped, typescript
-from e2e.cluster.combined.addresses import Endpoint
+from e2e.cluster.combined import apart, fixed, shipped, small_disk, typescript
+from e2e.cluster.combined.addresses import Endpoint, Port, hosts
 from e2e.cluster.combined.client import PlainClient, repeat_login
 from e2e.cluster.combined.dimensions import Combination, Load, Operation, Settings, draw
 from e2e.cluster.combined.framing import BrokenFrameError, BrowserFraming, RawFraming
 from e2e.cluster.combined.ledger import NEVER, Action, Realm, Traffic
 from e2e.cluster.combined.operations import Operator
+from e2e.cluster.combined.throttle import Throttle
 from harness import wire
 
 
@@ -73,6 +74,34 @@ def test_an_impossible_episode_is_refused(arguments, message):
     refused = trial(*arguments.split())
     assert refused.returncode == 2
     assert message in refused.stderr
+
+
+def test_a_machine_without_user_namespaces_says_why_no_disk_can_fill(monkeypatch):
+    monkeypatch.setenv('PATH', '')
+    assert 'unshare' in small_disk.refusal()
+
+
+@pytest.mark.parametrize('accepts,dials,is_slow', [(True, False, True), (False, True, True), (False, False, False)])
+def test_a_slow_node_is_slow_at_either_end_of_a_connection(accepts, dials, is_slow):
+    async def echo(reader, writer):
+        with contextlib.closing(writer):
+            writer.write(await reader.readexactly(1))
+
+    async def converse(host, other, bystander):
+        async with await asyncio.start_server(echo, host, Port.CLUSTER):
+            await throttle.open([host])
+            await throttle.slow_down(host if accepts else other, os.getpid() if dials else bystander.pid, 10_000)
+            reader, writer = await asyncio.open_connection(host, Port.THROTTLE)
+            with contextlib.closing(writer):
+                writer.write(b'x')
+                assert await reader.readexactly(1) == b'x'
+        for server in throttle._servers:
+            server.close()
+
+    throttle = Throttle(0)
+    with subprocess.Popen(['cat'], stdin=subprocess.PIPE) as bystander:
+        asyncio.run(converse(*hosts(2), bystander))
+    assert [bool(line._carried) for line in (throttle._slow.inward, throttle._slow.outward)] == [is_slow] * 2
 
 
 def test_a_process_that_dies_is_reported_with_the_step_that_needed_it():
