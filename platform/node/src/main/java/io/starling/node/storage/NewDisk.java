@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.OwnGeneration;
 import io.starling.node.host.GenerationFile;
+import io.starling.node.host.MemberFile;
 import io.starling.node.host.NodeException;
 import io.starling.settings.FileTrouble;
 import io.starling.store.disk.SmallFile;
@@ -26,30 +27,60 @@ public final class NewDisk {
 
   private final Path marker;
   private final Path aloneMarker;
-  private final OwnGeneration generation;
-  private final boolean isGated;
+  private final Path data;
+  private volatile OwnGeneration generation;
+  private volatile boolean isGated;
   private volatile boolean isNew;
   private volatile boolean hasMetMember;
 
   /** Inspects a data directory, before its store is opened. */
   NewDisk(Path data, boolean isClustered) {
+    this.data = data;
     this.marker = data.resolve(GenerationFile.JOINING);
     this.aloneMarker = data.resolve(GenerationFile.NEVER_LINKED);
     try {
       if (!isClustered) {
         Files.deleteIfExists(marker);
       } else if (!Files.exists(data.resolve("store"))) {
-        SmallFile.write(marker, GATED.getBytes(US_ASCII));
-        SmallFile.write(aloneMarker, new byte[0]);
+        writeMarkers();
       }
       this.isGated = Files.exists(marker) && Files.size(marker) > 0;
       this.generation = openGeneration(data, Files.exists(marker));
     } catch (IOException failure) {
-      throw new NodeException(
-          "the data directory cannot be written: " + FileTrouble.withFile(failure), failure);
+      throw unwritable(failure);
     }
     this.isNew = Files.exists(marker);
     this.hasMetMember = !Files.exists(aloneMarker);
+  }
+
+  private void writeMarkers() throws IOException {
+    SmallFile.write(aloneMarker, new byte[0]);
+    SmallFile.write(marker, GATED.getBytes(US_ASCII));
+  }
+
+  private static NodeException unwritable(IOException failure) {
+    return new NodeException(
+        "the data directory cannot be written: " + FileTrouble.withFile(failure), failure);
+  }
+
+  /**
+   * Takes note that the store has no realms or users. The disk then counts as new unless it was
+   * restored or has been in a cluster, because the package starts a node before it is configured.
+   */
+  void foundUnused() {
+    if (isNew || generation.get().isRestored() || MemberFile.in(data).load().length > 0) {
+      return;
+    }
+    try {
+      new GenerationFile(data).save(new Generation(Generation.Kind.EMPTY, 0, 0));
+      writeMarkers();
+      generation = openGeneration(data, true);
+    } catch (IOException failure) {
+      throw unwritable(failure);
+    }
+    isGated = true;
+    isNew = true;
+    hasMetMember = false;
   }
 
   private static OwnGeneration openGeneration(Path data, boolean isNew) throws IOException {

@@ -61,6 +61,9 @@ public record StorageStage(
     NewDisk disk = new NewDisk(path, used.clusterListener() != null);
     Administration administration = Administration.open(used, path, disk);
     stack.push(CloseStack.Layer.BASE, administration::close);
+    if (used.clusterListener() != null && isUnused(administration)) {
+      disk.foundUnused();
+    }
     administration.bootstrap().keepTokenWhile(LocalDevelopment.of(effective, path));
     Logins logins = new Logins(used, administration, issuerClient);
     stack.push(CloseStack.Layer.BASE, issuerClient::close);
@@ -79,6 +82,11 @@ public record StorageStage(
         logins,
         losses,
         data);
+  }
+
+  private static boolean isUnused(Administration administration) {
+    return administration.directory().realms().stream()
+        .allMatch(it -> it.uri().equals(administration.masterRealm()) && it.users().isEmpty());
   }
 
   /** Returns the policy for outbound connections. Development mode allows this machine. */
