@@ -23,8 +23,10 @@ node:
   # instance: i-0abc123
   # The id of a removed member that joins again with its data: docs/recovery.md.
   # rejoin: 5e21c7a4-90b3-4c1e-8f6d-2a7b9c0d1e3f
-  # Set it to false once the cluster runs, so that empty nodes never start a second one.
-  bootstrap: true
+  # true lets an empty node start a cluster without the others in cluster.join; false never lets it.
+  # bootstrap: false
+  # How many empty nodes must be linked to start a cluster.
+  bootstrap-nodes: 1
   # How long a stopping node may take to copy its data to other nodes; 0s to copy nothing.
   hand-over-on-stop: 0s
   # How long a cluster node's disk can stall before the node exits; 0s to keep it running.

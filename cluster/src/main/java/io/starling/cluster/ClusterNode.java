@@ -230,10 +230,14 @@ public final class ClusterNode implements AutoCloseable {
     return SavedMembers.read(saved).peersOf(self);
   }
 
-  /** Returns whether this node knows no other member, and {@code join} leads only to others. */
-  public boolean isStranded() {
-    Mesh present = mesh;
-    return present != null && present.isStranded();
+  /** Returns whether this node has addresses to try, and none of them is its own. */
+  public boolean joinsOnlyOthers() {
+    return started().joinsOnlyOthers();
+  }
+
+  /** Returns the addresses in {@code join} that lead to no node whose store this node has. */
+  public List<String> unansweredAddresses() {
+    return started().unansweredAddresses();
   }
 
   /** Returns false if this node is the only member, and {@code join} leads to no other. */

@@ -126,7 +126,8 @@ class ClusterRoutesIT {
   }
 
   private List<ClusterDaemon> nodes(String... names) throws IOException {
-    List<ClusterDaemon> nodes = ClusterDaemon.cluster(directory, List.of(names));
+    List<ClusterDaemon> nodes =
+        ClusterDaemon.cluster(directory, List.of(names), "node.bootstrap=true");
     nodes.forEach(opened::addFirst);
     return nodes;
   }

@@ -1,6 +1,7 @@
 package io.starling.cluster.link;
 
 import io.starling.wamp.retry.Backoff;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -183,13 +186,18 @@ final class AddressBook {
     }
   }
 
-  /** Called when there is a link to a node: it is not looked for. */
+  /**
+   * Stops looking for a node that is linked. It may have dialled from an address that has not
+   * answered for a long time, so those addresses are due again.
+   */
   void linked(UUID node) {
     linked.add(node);
     for (Place place : places.values()) {
       if (node.equals(place.node)) {
         place.trying = false;
         place.tried = true;
+      } else if (place.node == null && place.failures > FAILURES_EAGER) {
+        place.next = place.dialledAt;
       }
     }
   }
@@ -217,6 +225,33 @@ final class AddressBook {
     return places.values().stream()
         .filter(place -> place.sources.contains(source))
         .allMatch(place -> place.tried && place.node == null && !place.own);
+  }
+
+  /**
+   * Returns the addresses of a source that lead neither to this node nor to a linked one. There are
+   * none once either all IPv4 or all IPv6 addresses have answered, because both name the same
+   * hosts.
+   *
+   * @param hasDelivered whether a linked node counts as having answered
+   */
+  List<InetSocketAddress> unanswered(String source, Predicate<UUID> hasDelivered) {
+    Map<Boolean, List<InetSocketAddress>> byFamily = new TreeMap<>();
+    places.forEach(
+        (address, place) -> {
+          if (place.sources.contains(source)) {
+            boolean isIpv6 = address.getAddress() instanceof Inet6Address;
+            List<InetSocketAddress> family =
+                byFamily.computeIfAbsent(isIpv6, _ -> new ArrayList<>());
+            UUID node = place.node;
+            if (!place.own
+                && (node == null || !linked.contains(node) || !hasDelivered.test(node))) {
+              family.add(address);
+            }
+          }
+        });
+    return byFamily.values().stream().anyMatch(List::isEmpty)
+        ? List.of()
+        : byFamily.values().stream().flatMap(List::stream).toList();
   }
 
   /** Returns whether there is any address that does not lead to this node itself. */

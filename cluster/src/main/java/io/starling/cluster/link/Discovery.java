@@ -118,6 +118,11 @@ final class Discovery {
             });
   }
 
+  /** Looks the unknown names up at the next tick, because a new node may have one of them. */
+  void retryUnknown(long now) {
+    entries.values().stream().filter(entry -> !entry.known).forEach(entry -> entry.next = now);
+  }
+
   /** Asks for names whose time has come, and dials. */
   void tick(long now) {
     entries.forEach(
@@ -163,6 +168,12 @@ final class Discovery {
   /** Returns whether all names were looked up, and all that they lead to was tried. */
   boolean isSettled() {
     return entries.values().stream().allMatch(entry -> entry.answered) && book.isSettled();
+  }
+
+  /** Returns whether the last look-up of a name has found addresses. */
+  boolean isKnown(String name) {
+    Entry entry = entries.get(name);
+    return entry != null && entry.known;
   }
 
   /** Returns whether there may be other nodes at all. */

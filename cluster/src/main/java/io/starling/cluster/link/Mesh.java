@@ -123,7 +123,8 @@ public final class Mesh implements AutoCloseable {
   private long lastComparison = lastTick;
   private volatile ClusterStatus status;
   private volatile Set<UUID> linked;
-  private volatile boolean isStranded;
+  private volatile boolean joinsOnlyOthers;
+  private volatile List<String> unansweredAddresses;
   private volatile boolean mayHaveOthers = true;
 
   private Mesh(
@@ -199,6 +200,7 @@ public final class Mesh implements AutoCloseable {
     }
     this.status = picture();
     this.linked = status.linkedIds();
+    this.unansweredAddresses = settings.join();
   }
 
   /** The generation can change, so each handshake replaces it. */
@@ -316,9 +318,14 @@ public final class Mesh implements AutoCloseable {
     return members.unrepaired();
   }
 
-  /** Returns whether this node knows no other member, and {@code join} leads only to others. */
-  public boolean isStranded() {
-    return isStranded;
+  /** Returns whether this node has addresses to try, and none of them is its own. */
+  public boolean joinsOnlyOthers() {
+    return joinsOnlyOthers;
+  }
+
+  /** Returns the addresses in {@code join} that lead to no node whose store this node has. */
+  public List<String> unansweredAddresses() {
+    return unansweredAddresses;
   }
 
   /** Sets the members that the cluster is whole without, while they are down. */
@@ -455,7 +462,8 @@ public final class Mesh implements AutoCloseable {
         .forEach(LOG::warn);
     linked = now.linkedIds();
     status = now;
-    isStranded = members.members().size() == 1 && neighbours.areAllElsewhere();
+    joinsOnlyOthers = neighbours.areAllElsewhere();
+    unansweredAddresses = neighbours.unanswered(settings.join(), place.durable()::hasCaughtUpWith);
     mayHaveOthers = members.members().size() > 1 || neighbours.mayExist();
     if (!mayHaveOthers) {
       members.foundNoOthers();

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.starling.cluster.link.Handshake.Outcome;
 import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.cluster.port.ClusterSettings;
 import io.starling.cluster.port.ClusterStatus;
 import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Endpoint;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +93,29 @@ final class Neighbours {
     return book.hasOnlyOthers();
   }
 
+  /**
+   * Returns what some entries of {@code join} lack: each address, or the name if it is unknown. The
+   * advertised address is this node's own, even if the node cannot reach it.
+   *
+   * @param hasDelivered whether a linked node counts as having answered
+   */
+  List<String> unanswered(List<String> join, Predicate<UUID> hasDelivered) {
+    Endpoint own = localNode.self().advertised();
+    return join.stream()
+        .filter(entry -> ClusterSettings.isService(entry) || !Endpoint.parse(entry).equals(own))
+        .flatMap(
+            entry ->
+                discovery.isKnown(entry)
+                    ? book.unanswered(entry, hasDelivered).stream().map(it -> describe(entry, it))
+                    : Stream.of(entry))
+        .toList();
+  }
+
+  private static String describe(String entry, InetSocketAddress address) {
+    Endpoint resolved = Endpoint.of(address);
+    return entry.startsWith(resolved.host()) ? resolved.toString() : entry + " at " + resolved;
+  }
+
   /** Returns whether there may be other nodes at all. */
   boolean mayExist() {
     return discovery.hasOthers();
@@ -161,6 +187,7 @@ final class Neighbours {
   /** Called when both nodes have agreed to a link. */
   void agreed(UUID node) {
     book.linked(node);
+    discovery.retryUnknown(now());
   }
 
   /** A link carries messages. */

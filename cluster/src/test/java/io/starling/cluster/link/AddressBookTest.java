@@ -162,4 +162,18 @@ class AddressBookTest {
     book.found("nobody", List.of(ONE), null, 0);
     assertThat(book.leadsNowhere("nobody")).isTrue();
   }
+
+  @Test
+  void aNameHasAnsweredWhenAllItsAddressesOfOneFamilyHave() {
+    InetSocketAddress ipv6 = new InetSocketAddress("::1", 1);
+    book.found("join", List.of(ONE, TWO, ipv6), null, 0);
+    book.isOwn(ONE);
+    book.answered(TWO, LOWER);
+    assertThat(book.unanswered("join", _ -> true)).containsExactly(TWO, ipv6);
+
+    book.linked(LOWER);
+
+    assertThat(book.unanswered("join", _ -> false)).containsExactly(TWO, ipv6);
+    assertThat(book.unanswered("join", _ -> true)).isEmpty();
+  }
 }

@@ -482,7 +482,7 @@ class ConfigurationsTest {
             node:
               name: n1 # environment STARLING__NODE__NAME
               data-dir: data
-              bootstrap: true
+              bootstrap-nodes: 1
               hand-over-on-stop: off
               exit-on-disk-stall: 30s
             listeners:

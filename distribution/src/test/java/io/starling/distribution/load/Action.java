@@ -104,7 +104,7 @@ enum Action {
       (site, host) -> {
         discardDisk(site, host);
         ISOLATE.take(site, host);
-        site.start(host.with("bootstrap: false"));
+        site.start(host);
       }),
   /** Replaces a node with an empty one of another name. */
   RENAME(

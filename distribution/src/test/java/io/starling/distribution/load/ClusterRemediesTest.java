@@ -140,7 +140,7 @@ class ClusterRemediesTest extends AlarmScenarios {
     Host first = start(1);
     createRealm();
     fleet.kill(first);
-    fleet.start(Host.member(folder, 1, 0).with("bootstrap: false"));
+    fleet.start(Host.member(folder, 1, 0, 1));
     awaitAlarms("cluster_not_joined");
 
     fleet.start(first);

@@ -134,9 +134,9 @@ final class Host {
                 Simulation.current().newProcess(name + "-supervisor")::start);
   }
 
-  /** Starts the killed node without its cluster settings. */
-  void startAlone() throws IOException {
-    configuration = parse(1, "");
+  /** Starts the killed node without its cluster settings, and with others as {@code key=value}. */
+  void startAlone(String... settings) throws IOException {
+    configuration = parse(1, "", settings);
     start();
   }
 

@@ -459,7 +459,7 @@ public final class Replacement implements Callable<Void> {
     start(1);
     Thread.sleep(Duration.ofSeconds(2)); // Retained events reach the disk once a second.
     Host first = fleet.kill(fleet.hosts.getFirst());
-    Host empty = fleet.start(Host.member(folder, 1, 0, 1));
+    Host empty = fleet.start(Host.member(folder, 1, 0, 1).with("bootstrap: true"));
     fleet.awaitReady(empty);
     fleet.call(empty, "realm.create", Deployment.realm(Application.USER));
     fleet.call(empty, "history.set", REALM, Map.of("uri", Deployment.ORDERS, "durable", true));

@@ -68,7 +68,9 @@ final class Site {
     this.cluster = new Cluster(hosts, random);
     for (int i = 0; i < nodes; i++) {
       hosts.add(newMachine());
-      hosts.getLast().start();
+      // All nodes list the machines that the site may grow to.
+      hosts.getLast().configure("node.bootstrap=true").start();
+      hosts.getLast().configure();
     }
     settle();
     this.items = new StoredItems(cluster, kinds);

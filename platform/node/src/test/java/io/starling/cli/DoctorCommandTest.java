@@ -69,12 +69,11 @@ class DoctorCommandTest extends NodeCommands {
   @Test
   void aMemberThatMayStartASecondClusterIsNamed(@TempDir Path one, @TempDir Path two)
       throws IOException {
-    try (TestNode a = TestNode.start(one, "", TestNode.clustered("a"))) {
+    try (TestNode a = TestNode.start(one, "", TestNode.clustered("a", "node.bootstrap=true"))) {
       assertThat(warningsAt(a)).isNull();
 
       String join = "cluster.join=" + a.node().listeners().get("cluster").getFirst();
-      try (TestNode b =
-          TestNode.start(two, "", TestNode.clustered("b", join, "node.bootstrap=false"))) {
+      try (TestNode b = TestNode.start(two, "", TestNode.clustered("b", join))) {
         await()
             .untilAsserted(
                 () ->

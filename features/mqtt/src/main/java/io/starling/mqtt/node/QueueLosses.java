@@ -152,7 +152,7 @@ final class QueueLosses {
               "before_joining",
               "a new node accepted messages for a realm that its cluster had deleted and created"
                   + " again",
-              "leave a new node's own address out of its cluster.join");
+              "list all nodes in a new node's cluster.join, and do not set node.bootstrap to true");
       case MESSAGE_EXPIRED ->
           LossCause.live(
               "message_expired",

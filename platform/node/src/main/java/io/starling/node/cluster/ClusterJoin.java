@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterJoin {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
+  private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final ClusterNode cluster;
   private final Administration administration;
@@ -30,6 +31,7 @@ public final class ClusterJoin {
   private final JoinGate gate;
   private final Duration limit;
   private long unreachedNanos;
+  private String loggedAdvice = "";
 
   ClusterJoin(StorageStage storage, ClusterNode cluster, ExistingCluster existing, JoinGate gate) {
     this.cluster = cluster;
@@ -50,7 +52,15 @@ public final class ClusterJoin {
   public void run(CompletableFuture<String> exclusion, Runnable needsTime) {
     Consumer<String> progress = awaited -> stillWaits(awaited, needsTime);
     try {
+      long begin = System.nanoTime();
       boolean isComplete = cluster.awaitMembers(progress);
+      boolean hasJoined = gate.hasJoined() || existing.isReached();
+      // Nodes that start together link a moment apart.
+      while (!hasJoined && isComplete && System.nanoTime() - begin < limit.toNanos()) {
+        needsTime.run();
+        Thread.sleep(PAUSE);
+        hasJoined = existing.isReached();
+      }
       if (exclusion.isDone()) {
         throw new NodeException(exclusion.join());
       }
@@ -61,7 +71,6 @@ public final class ClusterJoin {
           throw new NodeException(refused);
         }
       }
-      boolean hasJoined = gate.hasJoined() || existing.isReached(cluster);
       if (hasJoined) {
         ensureLoginSecret();
       } else if (!gate.isOpen()) {
@@ -70,8 +79,7 @@ public final class ClusterJoin {
       declare();
       cluster.awaitRoutes(progress);
       if (!hasJoined) {
-        unreachedNanos = System.nanoTime();
-        LOG.atWarn().log(existing.advice());
+        keepWaiting();
         return;
       }
       if (!isComplete) {
@@ -91,8 +99,8 @@ public final class ClusterJoin {
     if (gate.hasJoined()) {
       return true;
     }
-    if (!existing.isReached(cluster)) {
-      unreachedNanos = System.nanoTime();
+    if (!existing.isReached()) {
+      keepWaiting();
     } else if (cluster.routes().outOfReach().isEmpty()
         || System.nanoTime() - unreachedNanos > limit.toNanos()) {
       ensureLoginSecret();
@@ -105,6 +113,15 @@ public final class ClusterJoin {
       }
     }
     return gate.hasJoined();
+  }
+
+  private void keepWaiting() {
+    unreachedNanos = System.nanoTime();
+    String advice = existing.advice();
+    if (!advice.equals(loggedAdvice)) {
+      loggedAdvice = advice;
+      LOG.atWarn().log(advice);
+    }
   }
 
   /** Returns why the node has not joined, or null if it has. */

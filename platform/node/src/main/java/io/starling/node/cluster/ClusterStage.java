@@ -80,7 +80,8 @@ public record ClusterStage(
       return new ClusterStage(gate, news, reports, survey, alarms, null, null, null);
     }
     successions.follow(node::members);
-    ExistingCluster existing = new ExistingCluster(configuration.node(), storage.disk(), reports);
+    ExistingCluster existing =
+        new ExistingCluster(configuration.node(), storage.disk(), node, reports);
     ClusterJoin join = new ClusterJoin(storage, node, existing, gate);
     DataMonitor monitor = new DataMonitor(storage, node, survey, join, alarms);
     return new ClusterStage(gate, news, reports, survey, alarms, node, join, monitor);

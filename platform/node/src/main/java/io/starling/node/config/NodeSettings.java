@@ -37,11 +37,20 @@ public record NodeSettings(
                     + " data](recovery.md#recover-the-data-of-a-removed-node), under a new id.")
         @Nullable String rejoin,
     @Key(
-            fallback = "true",
+            unset = "only when all nodes have answered",
             doc =
-                "Whether a cluster node with an empty disk may [start a new"
-                    + " cluster](production.md#prevent-a-second-cluster).")
-        boolean bootstrap,
+                "Whether a node with an empty disk may [start a new"
+                    + " cluster](cluster.md#an-empty-node-waits-for-its-cluster). Set `true` for"
+                    + " one start only.")
+        @Nullable Boolean bootstrap,
+    @Key(
+            fallback = "1",
+            min = "1",
+            max = "4096",
+            doc =
+                "Number of empty nodes that must be linked to start a new cluster. Set it if a name"
+                    + " in `cluster.join` resolves only to running nodes.")
+        int bootstrapNodes,
     @Key(
             fallback = "0s",
             zero = "the data is not copied",

@@ -7,9 +7,7 @@ import io.starling.node.config.NodeSettings;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Has {@code doctor} name the members that could start a second cluster after losing their disk.
- */
+/** Has {@code doctor} name the members on which the override {@code node.bootstrap} was left on. */
 final class SecondClusterRisk implements Feature, Explainer {
 
   private static final String REPORT = "node.may_bootstrap";
@@ -18,7 +16,7 @@ final class SecondClusterRisk implements Feature, Explainer {
 
   SecondClusterRisk(NodeSettings settings, NodeReports reports) {
     this.reports = reports;
-    reports.addQuery(REPORT, _ -> settings.bootstrap());
+    reports.addQuery(REPORT, _ -> Boolean.TRUE.equals(settings.bootstrap()));
   }
 
   @Override
@@ -41,7 +39,7 @@ final class SecondClusterRisk implements Feature, Explainer {
         : List.of(
             "node.bootstrap is true on "
                 + String.join(", ", members)
-                + ", which could start a second cluster with an empty disk; set it to false, which"
-                + " applies from the next start");
+                + ", which could start a second cluster with an empty disk; remove the setting,"
+                + " which applies from the next start");
   }
 }

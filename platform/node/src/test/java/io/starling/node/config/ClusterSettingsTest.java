@@ -110,7 +110,14 @@ class ClusterSettingsTest {
     assertThat(node.node())
         .isEqualTo(
             new NodeSettings(
-                "b", Path.of("data/b"), null, null, true, Duration.ZERO, Duration.ofSeconds(30)));
+                "b",
+                Path.of("data/b"),
+                null,
+                null,
+                null,
+                1,
+                Duration.ZERO,
+                Duration.ofSeconds(30)));
     assertThat(node.cluster().name()).isEqualTo("dev");
     assertThat(node.cluster().secrets()).containsExactly(SECRET.getBytes(UTF_8));
     assertThat(node.listeners().values())
@@ -134,7 +141,7 @@ class ClusterSettingsTest {
     assertThat(changed.node())
         .isEqualTo(
             new NodeSettings(
-                "b", Path.of("/x"), null, null, true, Duration.ZERO, Duration.ofSeconds(30)));
+                "b", Path.of("/x"), null, null, null, 1, Duration.ZERO, Duration.ofSeconds(30)));
     assertThat(changed.listeners().get("http").bind()).hasToString("[127.0.0.1:1]");
   }
 
