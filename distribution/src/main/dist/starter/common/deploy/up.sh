@@ -50,15 +50,15 @@ echo "$ADMIN_PASSWORD" >secrets/admin && chmod 644 secrets/admin
 . ./database-url.sh # @POSTGRES@
 docker compose build
 
-if [ "${BOOTSTRAP:-true}" = true ]; then
+if ! grep -q '^STARLING_AUTHID=' .env; then
   docker compose up --wait node1 node2 node3
   echo '{uri: app, groups: [{name: services}], users: [{username: service, groups: [services]}]}' | starling apply -
   echo "$SERVICE_PASSWORD" | starling user password app service --password-file /dev/stdin
   echo '{uri: app, users: [{username: accounts}]}' | starling apply - # @ACCOUNTS@
   echo "$ACCOUNTS_SECRET" | starling user password app accounts --password-file /dev/stdin # @ACCOUNTS@
   starling user add starling.master admin --group administrators --password-file /run/secrets/admin
-  # From now on, commands log in as admin, and nodes with empty disks cannot form a second cluster.
-  printf '%s\n' STARLING_AUTHID=admin STARLING_SECRET_FILE=/run/secrets/admin BOOTSTRAP=false >>.env
+  # From now on, commands log in as admin.
+  printf '%s\n' STARLING_AUTHID=admin STARLING_SECRET_FILE=/run/secrets/admin >>.env
 fi
 
 # Start any stopped nodes together. Then update one at a time, while the other two serve the clients.
