@@ -20,6 +20,8 @@ x-node: &node
     STARLING__CLUSTER__SECRET: ${STARLING_CLUSTER_SECRET:-for-the-network-of-this-file-only}
     # A stopping node sends its clients to the other nodes gradually.
     STARLING_SUPERVISOR: compose
+    # The name "node" resolves only to running containers, so empty nodes wait until there are this many.
+    STARLING__NODE__BOOTSTRAP_NODES: "3"
     # A stopped node gets its volume back, so its data need not move.
     STARLING__NODE__HAND_OVER_ON_STOP: 0s
     STARLING__STORE__BACKUPS: /var/backups/starling

@@ -74,3 +74,11 @@ def test_a_single_node_grows_without_a_restart() -> None:
         return helm('template', 'prod', CHART, f'--set=replicas={replicas}').stdout.split('  template:')[1]
 
     assert pod(1) == pod(3)
+
+
+def test_empty_pods_wait_for_as_many_nodes_as_there_are_replicas(tmp_path: pathlib.Path) -> None:
+    for replicas, nodes in (0, '1'), (1, '1'), (5, '5'):
+        objects = render(tmp_path, {}, replicas=replicas)
+        source, = (each['valueFrom']['secretKeyRef'] for each in container(objects)['env'] if each['name'] == 'STARLING__NODE__BOOTSTRAP_NODES')
+        assert objects['Secret', source['name']]['stringData'][source['key']] == nodes
+        assert objects['StatefulSet', 'prod']['spec']['podManagementPolicy'] == 'Parallel'

@@ -98,7 +98,7 @@ def test_the_restore_steps_of_the_manual(release: Release) -> None:
         'spec': {'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '1Gi'}}}}))
     kubernetes.write('backups.yaml', example('backups.md', 'claimName'))
     release.upgrade('--values=values.json,backups.yaml')
-    release.upgrade('--set=replicas=3,config.node.bootstrap=false')
+    release.upgrade('--set=replicas=3')
     release.write_at_each_pod()
 
     release.upgrade('--set=replicas=0')

@@ -108,6 +108,7 @@ stringData:
       uri: com.example
     security:
       realms-file: /etc/starling/realms/realms.yaml
+  bootstrap-nodes: "5"
 
 ---
 # Source: starling/templates/services.yaml
@@ -234,6 +235,12 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: STARLING__NODE__BOOTSTRAP_NODES
+              valueFrom:
+                secretKeyRef:
+                  key: bootstrap-nodes
+                  name: prod-config
+                  optional: true
             - name: STARLING__NODE__INSTANCE
               valueFrom:
                 fieldRef:

@@ -33,6 +33,7 @@ stringData:
         file: /etc/starling/cluster/cluster-secret
     security:
       realms-file: /etc/starling/realms/realms.yaml
+  bootstrap-nodes: "1"
 ---
 # Source: starling/templates/config.yaml
 apiVersion: v1
@@ -192,6 +193,12 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: STARLING__NODE__BOOTSTRAP_NODES
+              valueFrom:
+                secretKeyRef:
+                  key: bootstrap-nodes
+                  name: prod-config
+                  optional: true
             - name: STARLING__NODE__INSTANCE
               valueFrom:
                 fieldRef:

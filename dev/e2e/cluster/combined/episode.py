@@ -114,11 +114,10 @@ class _Episode:
                 shutil.copy(member.log_file, logs / f'{number}-{member.name}.txt')
 
     def _start_nodes(self) -> None:
-        first, *others = [self._site.create() for _ in range(self._combination.nodes)]
-        self._site.start(first, 0)
-        for member in others:
+        members = [self._site.create() for _ in range(self._combination.nodes)]
+        for member in members:
             self._site.launch(member)
-        for position, member in enumerate(others, 1):
+        for position, member in enumerate(members):
             self._site.await_ready(member, position)
         self._usual_alarms = self._alarms()
 

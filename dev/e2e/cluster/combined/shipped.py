@@ -43,9 +43,9 @@ def read(settings: Settings, sources: pathlib.Path, nodes: int) -> ShippedSettin
         case Settings.CHART:
             return _chart(sources, nodes)
         case Settings.COMPOSE:
-            return _compose(sources, 'compose.yaml', 'node')
+            return _compose(sources, 'compose.yaml', 'node', nodes)
         case Settings.COMPOSE_PERSISTENT:
-            return _compose(sources, 'compose-persistent.yaml', 'node1')
+            return _compose(sources, 'compose-persistent.yaml', 'node1', nodes)
 
 
 def _unit(folder: pathlib.Path) -> ShippedSettings:
@@ -68,12 +68,17 @@ def _chart(sources: pathlib.Path, nodes: int) -> ShippedSettings:
     pod = objects['StatefulSet', 'trial']['spec']['template']['spec']
     container, = pod['containers']
     variables = {each['name']: each['value'] for each in container['env'] if 'value' in each}
+    for each in container['env']:
+        if reference := each.get('valueFrom', {}).get('secretKeyRef'):
+            variables[each['name']] = objects['Secret', reference['name']]['stringData'][reference['key']]
     grace = pod['terminationGracePeriodSeconds'] - container['lifecycle']['preStop']['sleep']['seconds']
     return ShippedSettings(config, _image_environment(sources) | variables, grace)
 
 
-def _compose(sources: pathlib.Path, file: str, service_name: str) -> ShippedSettings:
+def _compose(sources: pathlib.Path, file: str, service_name: str, nodes: int) -> ShippedSettings:
     service = yaml.safe_load((sources / 'docker' / file).read_bytes())['services'][service_name]
     variables = {name: value for name, value in service['environment'].items() if name not in ('STARLING__CLUSTER__SECRET', 'STARLING__STORE__BACKUPS')}
+    if 'STARLING__NODE__BOOTSTRAP_NODES' in variables:  # An operator who adds or removes services edits it.
+        variables['STARLING__NODE__BOOTSTRAP_NODES'] = str(nodes)
     grace = sum(int(number) * {'m': 60, 's': 1}[unit] for number, unit in re.findall(r'(\d+)([ms])', service['stop_grace_period']))
     return ShippedSettings(yaml.safe_load((sources / 'docker/compose-node.yaml').read_bytes()), _image_environment(sources) | variables, grace)

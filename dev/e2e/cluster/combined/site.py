@@ -94,7 +94,7 @@ class Site(contextlib.ExitStack):
         self.note(f'start {member.name}')
         member.absence = None
         if self.is_cluster:
-            member.settings['cluster.join'] = json.dumps([self._cluster_address(each) for each in self.serving])
+            member.settings['cluster.join'] = json.dumps([self._cluster_address(each) for each in self.serving or self.members])
         member.launch()
 
     def await_ready(self, member: Member, position: int) -> None:

@@ -36,6 +36,9 @@ terminationMessagePolicy: FallbackToLogsOnError
 {{- $env := prepend .Values.env (dict "name" "STARLING_SUPERVISOR" "value" "kubernetes") }}
 {{- $uid := dict "fieldRef" (dict "fieldPath" "metadata.uid") }}
 {{- $env = prepend $env (dict "name" "STARLING__NODE__INSTANCE" "valueFrom" $uid) }}
+{{- /* It is optional, because a rollback can remove the key before it replaces the pod. */}}
+{{- $nodes := dict "name" (printf "%s-config" (include "starling.name" .)) "key" "bootstrap-nodes" "optional" true }}
+{{- $env = prepend $env (dict "name" "STARLING__NODE__BOOTSTRAP_NODES" "valueFrom" (dict "secretKeyRef" $nodes)) }}
 {{- if include "starling.zoneFromLabel" . }}
 {{- $label := dict "fieldRef" (dict "fieldPath" (printf "metadata.labels['%s']" .Values.cluster.zoneLabel)) }}
 {{- $env = prepend $env (dict "name" "STARLING__CLUSTER__ZONE" "valueFrom" $label) }}

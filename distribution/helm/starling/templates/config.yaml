@@ -6,6 +6,8 @@ metadata:
 stringData:
   starling.yaml: |
     {{- include "starling.config" . | nindent 4 }}
+  {{- /* It is outside the configuration and the pod template, so that scaling restarts no pod. */}}
+  bootstrap-nodes: {{ dig "node" "bootstrap-nodes" (max 1 .Values.replicas) .Values.config | quote }}
 {{- if not .Values.cluster.existingSecret }}
 ---
 {{- $name := include "starling.clusterSecret" . }}
