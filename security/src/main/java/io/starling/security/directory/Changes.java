@@ -1,8 +1,11 @@
 package io.starling.security.directory;
 
+import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,17 @@ public interface Changes {
 
   /** Throws what {@link #call} would throw for a change with this result. Previews use it. */
   default void check(SecurityDirectory draft) {}
+
+  /**
+   * Throws what {@link #call} would throw if a change exceeded a quota, and keeps nothing.
+   *
+   * @param base a draft with the preview's earlier changes, which stays as it is
+   * @param growth the bytes that those changes add to each realm; this adds the change's own
+   */
+  default void checkRoom(
+      SecurityDirectory base,
+      Map<String, Long> growth,
+      BiConsumer<SecurityDirectory, SecretStore.Writing> change) {}
 
   /**
    * Deletes the stored events of a history on all nodes, including those that are offline. Inside

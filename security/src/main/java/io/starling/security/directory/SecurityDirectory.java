@@ -107,7 +107,12 @@ public final class SecurityDirectory implements RealmDirectory {
 
   /** Returns a directory that begins as this one is; what is changed there changes nothing here. */
   public SecurityDirectory draft() {
-    return new SecurityDirectory(Draft.of(this, Edits.NONE));
+    return draft(Edits.NONE);
+  }
+
+  /** Returns a draft that reports its changes. */
+  public SecurityDirectory draft(Edits edits) {
+    return new SecurityDirectory(Draft.of(this, edits));
   }
 
   /** Returns the realms that inherit from one. */
@@ -408,7 +413,7 @@ public final class SecurityDirectory implements RealmDirectory {
      * @param edits is told of all that is changed in it
      */
     public SecurityDirectory draft(Edits edits) {
-      return new SecurityDirectory(Draft.of(directory, edits));
+      return directory.draft(edits);
     }
   }
 }

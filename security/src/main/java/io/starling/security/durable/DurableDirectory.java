@@ -26,6 +26,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -266,6 +267,24 @@ public final class DurableDirectory implements Changes {
     } finally {
       present = null;
     }
+  }
+
+  @Override
+  public void checkRoom(
+      SecurityDirectory base,
+      Map<String, Long> growth,
+      BiConsumer<SecurityDirectory, SecretStore.Writing> change) {
+    StoreQuota enforced = quota;
+    if (enforced == null) {
+      return;
+    }
+    Proposal proposal = new Proposal(store.view(), base, this::isKept);
+    SecurityDirectory draft = base.draft(proposal);
+    change.accept(draft, proposal);
+    if (proposal.changesDefinitions()) {
+      enforced.checkCounts(base, draft);
+    }
+    enforced.checkAfter(growth, proposal, proposal.transaction());
   }
 
   /** Returns false when another node has changed the same meanwhile. */

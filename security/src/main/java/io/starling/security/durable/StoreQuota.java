@@ -56,22 +56,31 @@ public final class StoreQuota {
    * @throws QuotaExceeded if the change must not be committed
    */
   void check(Proposal proposal, Transaction transaction, boolean isOfSession) {
-    if (proposal.isDeletion() || !(isOfSession || proposal.hasExpiringEntries())) {
-      return;
+    if (!proposal.isDeletion() && (isOfSession || proposal.hasExpiringEntries())) {
+      checkAfter(new HashMap<>(), proposal, transaction);
     }
+  }
+
+  /**
+   * Checks a change that follows others which are not committed yet.
+   *
+   * @param earlier the bytes that they add to each realm; this adds the change's own
+   */
+  void checkAfter(Map<String, Long> earlier, Proposal proposal, Transaction transaction) {
     if (node.isShort() && addsLastingEntry(proposal, transaction)) {
       throw new QuotaExceeded(
           "the node is low on memory, and stores no new object; try again later, delete what you do"
               + " not need, or raise the heap size");
     }
     Map<String, Size> growth = growth(proposal, transaction);
-    if (refusal(growth) != null) {
+    if (refusal(earlier, growth) != null) {
       usage.recountTombstones();
-      String refusal = refusal(growth);
+      String refusal = refusal(earlier, growth);
       if (refusal != null) {
         throw new QuotaExceeded(refusal);
       }
     }
+    growth.forEach((realm, size) -> earlier.merge(realm, size.bytes(), Long::sum));
   }
 
   /** Checks the numbers of realms and histories after a session's change. */
@@ -128,16 +137,19 @@ public final class StoreQuota {
     return StoredHistories.isDeletionMarker(key, fields) ? 0 : EntrySize.of(key, metered);
   }
 
-  private @Nullable String refusal(Map<String, Size> growth) {
+  private @Nullable String refusal(Map<String, Long> earlier, Map<String, Size> growth) {
     for (Map.Entry<String, Size> realm : growth.entrySet()) {
-      if (exceeds(usage.of(realm.getKey()), realm.getValue(), limits.perRealm())) {
+      Size used =
+          usage.of(realm.getKey()).plus(Size.of(earlier.getOrDefault(realm.getKey(), 0L), false));
+      if (exceeds(used, realm.getValue(), limits.perRealm())) {
         return refusal("realm " + realm.getKey(), limits.perRealm(), "store-per-realm");
       }
     }
     Size sum = growth.values().stream().reduce(Size.ZERO, Size::plus);
     // While other pools are full, only large changes are refused, so a realm can still add a user.
     long total = sum.bytes() > SMALL_CHANGE_BYTES ? pool.limit() : limits.total();
-    return exceeds(usage.total(), sum, total)
+    long allEarlier = earlier.values().stream().mapToLong(Long::longValue).sum();
+    return exceeds(usage.total().plus(Size.of(allEarlier, false)), sum, total)
         ? refusal("all realms together", total, "store-size")
         : null;
   }
