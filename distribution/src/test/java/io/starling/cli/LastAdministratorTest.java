@@ -107,6 +107,13 @@ class LastAdministratorTest {
     done(asRoot("user delete starling.master root"));
 
     assertThat(recovering("openid delete starling.master company").err()).contains(LOCKS_OUT);
+    String export = done(recovering("export starling.master --secrets"));
+    Path without =
+        Files.writeString(
+            folder.resolve("without.yaml"),
+            export.replaceAll("(?m)^( *openid_providers:).*\\R(?s:.*)", "$1 []\n"));
+    assertThat(recovering("diff --prune " + without).err()).contains(LOCKS_OUT);
+    assertThat(recovering("apply --prune --yes " + without).err()).contains(LOCKS_OUT);
   }
 
   @Test

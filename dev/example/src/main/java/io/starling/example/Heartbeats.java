@@ -112,13 +112,16 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   }
 
   @Override
-  public void commit(List<Edit<Heartbeat>> edits, SecretStore.Writing writing) {
-    long added = edits.stream().filter(edit -> edit.before() == null).count();
-    if (added > 0
-        && store.in(edits.getFirst().document().realm()).size() + added > settings.perRealm()) {
+  public void verify(List<Edit<Heartbeat>> edits) {
+    if (edits.stream().anyMatch(edit -> edit.before() == null)
+        && Edit.resultIn(edits.getFirst().document().realm(), edits).size() > settings.perRealm()) {
       throw new IllegalArgumentException(
           "heartbeats.per-realm allows " + settings.perRealm() + " heartbeats");
     }
+  }
+
+  @Override
+  public void commit(List<Edit<Heartbeat>> edits, SecretStore.Writing writing) {
     edits.stream()
         .filter(edit -> edit.action() == Edit.Action.DELETE)
         .forEach(edit -> timers.forget(edit.document(), writing));

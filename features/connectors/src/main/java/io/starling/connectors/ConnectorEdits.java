@@ -13,7 +13,6 @@ import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.token.SecretStore;
 import io.starling.settings.ByteSize;
 import io.starling.wamp.uri.Uri;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,8 +80,8 @@ final class ConnectorEdits {
   }
 
   /** Checks what involves other connectors: the limits, and that each URI has one connector. */
-  void check(List<Edit<Connector>> edits, Collection<Document<Connector>> stored) {
-    List<Document<Connector>> all = Edit.result(edits, stored);
+  void check(List<Edit<Connector>> edits) {
+    List<Document<Connector>> all = Edit.result(edits);
     for (Edit<Connector> edit : edits) {
       if (edit.action() == Edit.Action.LOAD) {
         Uri realm = edit.document().realm();

@@ -25,7 +25,6 @@ import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.port.Services;
-import io.starling.security.token.SecretStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,8 +76,8 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
   }
 
   @Override
-  public void commit(List<Edit<Connector>> planned, SecretStore.Writing writing) {
-    edits.check(planned, store.all());
+  public void verify(List<Edit<Connector>> planned) {
+    edits.check(planned);
   }
 
   @Override

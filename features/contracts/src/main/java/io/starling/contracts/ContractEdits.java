@@ -18,7 +18,6 @@ import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
 import io.starling.router.heap.HeapSize;
 import io.starling.router.port.MemoryBudget;
-import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,19 +29,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses edits of contracts that break clients, or conflict with the realm's other contracts.
  *
- * @param stored returns a realm's contracts
  * @param rules returns a realm's validation rules
  * @param clients returns a realm's clients; null while the node starts
  */
 record ContractEdits(
     Consumer<List<Change<Contract>>> onChange,
     Consumer<Uri> onDisabledChange,
-    Function<Uri, List<Document<Contract>>> stored,
     Function<Uri, List<ValidationRule>> rules,
     Function<Uri, @Nullable RealmClients> clients)
     implements DocumentHandler<Contract> {
@@ -124,7 +122,7 @@ record ContractEdits(
     }
     List<Topic> added =
         after.topics().stream().filter(topic -> !known.contains(topic.uri().wildcard())).toList();
-    for (Document<Contract> other : stored.apply(edit.document().realm())) {
+    for (Document<Contract> other : Edit.resultIn(edit.document().realm(), List.of(edit))) {
       if (!other.id().equals(after.name())) {
         String start = "compared with the contract " + other.id() + ": ";
         for (Difference it : ContractDiff.ofTakeover(other.content(), after, added)) {
@@ -180,14 +178,23 @@ record ContractEdits(
     return "{off: integer, warn: integer, enforce: integer}";
   }
 
+  /** Names what no other contract of the realm may describe. */
+  static Stream<String> claims(Contract contract) {
+    return entries(contract).stream()
+        .map(
+            it ->
+                (it.isTopic ? "the topic " : "the procedure ")
+                    + TopicTemplate.of(it.uri).wildcard());
+  }
+
   @Override
-  public void commit(List<Edit<Contract>> edits, SecretStore.Writing writing) {
+  public void verify(List<Edit<Contract>> edits) {
     if (edits.stream().allMatch(edit -> edit.action() == Edit.Action.DELETE)) {
       return;
     }
     Map<Entry, String> owners = new HashMap<>();
     long size = 0;
-    for (var document : Edit.result(edits, stored.apply(edits.getFirst().document().realm()))) {
+    for (var document : Edit.resultIn(edits.getFirst().document().realm(), edits)) {
       size += ContractSchemas.size(document.content());
       if (size > ContractSchemas.SIZE_MAX) {
         throw new AdminException(

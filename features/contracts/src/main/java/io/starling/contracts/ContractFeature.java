@@ -78,8 +78,7 @@ final class ContractFeature implements Feature {
         new DocumentStore<>(
             new ContractKind(),
             node.realms().documents(),
-            new ContractEdits(
-                this::changed, this::index, this::contractsOf, this::rulesOf, this::clients));
+            new ContractEdits(this::changed, this::index, this::rulesOf, this::clients));
     this.rules =
         new DocumentStore<>(
             new ValidationKind(),
@@ -104,10 +103,6 @@ final class ContractFeature implements Feature {
     }
     descriptions.index(realm, ofRealm, contents(tools, realm));
     validator.index(realm, ofRealm, contents(rules, realm), contracts.hasDisabled(realm));
-  }
-
-  private List<Document<Contract>> contractsOf(Uri realm) {
-    return contracts.in(realm);
   }
 
   private List<ValidationRule> rulesOf(Uri realm) {

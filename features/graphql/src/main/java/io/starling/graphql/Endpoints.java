@@ -10,7 +10,6 @@ import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.report.Subject;
-import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.util.Collection;
 import java.util.Collections;
@@ -100,16 +99,21 @@ final class Endpoints implements DocumentHandler<SchemaKind.Stored> {
 
   /** All schemas share an eighth of the heap. A realm gets half of what the others leave. */
   @Override
-  public void commit(List<Edit<SchemaKind.Stored>> edits, SecretStore.Writing writing) {
+  public void verify(List<Edit<SchemaKind.Stored>> edits) {
     Map<Uri, Long> growth = new HashMap<>();
     for (Edit<SchemaKind.Stored> edit : edits) {
       long after = edit.action() == Edit.Action.DELETE ? 0 : sizeOf(edit.document());
       growth.merge(edit.document().realm(), after - sizeOf(edit.before()), Long::sum);
     }
-    long all = store.all().stream().mapToLong(Endpoints::sizeOf).sum();
+    Collection<Document<SchemaKind.Stored>> existing = edits.getFirst().existing();
+    long all = existing.stream().mapToLong(Endpoints::sizeOf).sum();
     growth.forEach(
         (realm, more) -> {
-          long own = store.in(realm).stream().mapToLong(Endpoints::sizeOf).sum();
+          long own =
+              existing.stream()
+                  .filter(it -> it.realm().equals(realm))
+                  .mapToLong(Endpoints::sizeOf)
+                  .sum();
           long share = (Runtime.getRuntime().maxMemory() / 8 - (all - own)) / 2;
           if (more > 0 && own + more > share) {
             throw new IllegalArgumentException(

@@ -125,7 +125,9 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     this.store = new DocumentStore<>(new ProviderKind(), node.realms().documents(), this);
     table.open(sessions);
     store.open();
-    node.realms().masterAccess().readProviderGroupsFrom(() -> masterGroupsAfter(List.of()));
+    node.realms()
+        .masterAccess()
+        .readProviderGroupsFrom(() -> groupsOf(store.in(node.realms().masterRealm())));
     node.realms().secrets().alongWith(remembered::follow);
     node.realms().secrets().alongWith(ended::follow);
   }
@@ -200,23 +202,29 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
   }
 
   @Override
-  public void commit(List<Edit<ProviderSettings>> edits, SecretStore.Writing writing) {
-    if (edits.stream().anyMatch(edit -> edit.call() != null)) {
-      node.realms().masterAccess().checkProviderGroups(masterGroupsAfter(edits));
+  public void verify(List<Edit<ProviderSettings>> edits) {
+    Edit<ProviderSettings> first = edits.getFirst();
+    if (first.call() != null) {
+      node.realms()
+          .masterAccess()
+          .check(
+              first.realms(node.realms().directory()),
+              groupsOf(Edit.resultIn(node.realms().masterRealm(), edits)));
     }
+    if (edits.stream().anyMatch(edit -> edit.before() == null)
+        && Edit.resultIn(first.document().realm(), edits).size() > settings.providersPerRealm()) {
+      throw new IllegalArgumentException(
+          "openid.providers-per-realm allows at most "
+              + settings.providersPerRealm()
+              + " providers");
+    }
+  }
+
+  @Override
+  public void commit(List<Edit<ProviderSettings>> edits, SecretStore.Writing writing) {
     for (Edit<ProviderSettings> edit : edits) {
       Uri realm = edit.document().realm();
       Document<ProviderSettings> before = edit.before();
-      if (before == null
-          && Edit.result(edits, store.in(realm)).stream()
-                  .filter(document -> document.realm().equals(realm))
-                  .count()
-              > settings.providersPerRealm()) {
-        throw new IllegalArgumentException(
-            "openid.providers-per-realm allows at most "
-                + settings.providersPerRealm()
-                + " providers");
-      }
       if (before == null || endsLogins(edit)) {
         loginsAt(edit.document()).forEach(login -> table.revoke(writing, login));
       } else {
@@ -229,10 +237,8 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
   }
 
   /** Returns the groups that the master realm's providers can assign after some edits. */
-  private Set<String> masterGroupsAfter(List<Edit<ProviderSettings>> edits) {
-    Uri master = node.realms().masterRealm();
-    return Edit.result(edits, store.in(master)).stream()
-        .filter(document -> document.realm().equals(master))
+  private static Set<String> groupsOf(List<Document<ProviderSettings>> providers) {
+    return providers.stream()
         .flatMap(document -> document.content().possibleGroups().stream())
         .collect(Collectors.toSet());
   }

@@ -81,10 +81,14 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
   @Override
   public void commit(List<Edit<Stored>> edits, SecretStore.Writing writing) {
     edits.forEach(edit -> taskSections.write(edit, writing));
+  }
+
+  @Override
+  public void verify(List<Edit<Stored>> edits) {
     if (edits.stream().noneMatch(edit -> edit.action() == Edit.Action.LOAD)) {
       return;
     }
-    List<Document<Stored>> all = Edit.result(edits, store.in(edits.getFirst().document().realm()));
+    List<Document<Stored>> all = Edit.resultIn(edits.getFirst().document().realm(), edits);
     if (all.size() > settings.perRealm() && edits.stream().anyMatch(it -> it.before() == null)) {
       throw new IllegalArgumentException(
           "policies.per-realm allows at most " + settings.perRealm() + " call policies");

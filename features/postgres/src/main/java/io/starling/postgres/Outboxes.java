@@ -124,7 +124,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
     Document<OutboxKeys> outbox = edit.document();
     Document<OutboxKeys> before = edit.before();
     if (edit.call() != null) {
-      Realm realm = realms.directory().realm(outbox.realm());
+      Realm realm = edit.realms(realms.directory()).realm(outbox.realm());
       if (realm == null || realm.user(user) == null) {
         throw AdminException.invalid("run_as: " + outbox.realm() + " has no user " + user);
       }
@@ -144,17 +144,21 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
   }
 
   @Override
-  public void commit(List<Edit<OutboxKeys>> edits, SecretStore.Writing writing) {
-    List<Document<OutboxKeys>> all = Edit.result(edits, documents.all());
+  public void verify(List<Edit<OutboxKeys>> edits) {
+    List<Document<OutboxKeys>> all = Edit.result(edits);
     for (Edit<OutboxKeys> edit : edits) {
-      switch (edit.action()) {
-        case LOAD ->
-            all.forEach(other -> refuseConflict(edit.document().content(), other.content()));
-        case DELETE -> {
-          runner.forget(edit.document(), writing);
-          StoredRole.remove(cluster, edit.document(), writing);
-        }
-        case PAUSE, RESUME -> {}
+      if (edit.action() == Edit.Action.LOAD) {
+        all.forEach(other -> refuseConflict(edit.document().content(), other.content()));
+      }
+    }
+  }
+
+  @Override
+  public void commit(List<Edit<OutboxKeys>> edits, SecretStore.Writing writing) {
+    for (Edit<OutboxKeys> edit : edits) {
+      if (edit.action() == Edit.Action.DELETE) {
+        runner.forget(edit.document(), writing);
+        StoredRole.remove(cluster, edit.document(), writing);
       }
     }
   }

@@ -21,6 +21,7 @@ import io.starling.kit.report.Subject;
 import io.starling.security.token.SecretStore;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +47,12 @@ final class Specifications implements DocumentHandler<Specification> {
   private record State(Map<Specification.Key, Specification> all, PathClaims claims) {
     private State(Map<Specification.Key, Specification> all) {
       this(all, PathClaims.of(all.values()));
+    }
+
+    private static State of(Collection<Document<Specification>> apis) {
+      Map<Specification.Key, Specification> all = new LinkedHashMap<>();
+      apis.forEach(api -> all.put(api.content().key(), api.content()));
+      return new State(all);
     }
 
     private Stream<Specification> of(String id, Scope scope) {
@@ -79,16 +86,14 @@ final class Specifications implements DocumentHandler<Specification> {
 
   @Override
   public void changed(List<Change<Specification>> changes) {
-    Map<Specification.Key, Specification> all = new LinkedHashMap<>();
-    documents.all().forEach(api -> all.put(api.content().key(), api.content()));
     State before = state;
-    state = new State(all);
+    state = State.of(documents.all());
     for (Change<Specification> change : changes) {
       if (change.after() == null) {
         deleted.accept(ApiKind.subject(change.latest().realm(), change.latest().id()));
       }
     }
-    all.keySet().forEach(key -> warnOfRefused(key, before.claims.refused(key)));
+    state.all.keySet().forEach(key -> warnOfRefused(key, before.claims.refused(key)));
   }
 
   private void warnOfRefused(Specification.Key key, List<Taken> before) {
@@ -166,20 +171,18 @@ final class Specifications implements DocumentHandler<Specification> {
 
   /** Refuses paths that other APIs serve. */
   @Override
-  public void commit(List<Edit<Specification>> edits, SecretStore.Writing writing) {
-    if (edits.isEmpty() || edits.getFirst().action() != Edit.Action.LOAD) {
+  public void verify(List<Edit<Specification>> edits) {
+    Edit<Specification> first = edits.getFirst();
+    if (first.action() != Edit.Action.LOAD) {
       return;
     }
-    Scope scope = scope(edits.getFirst().request());
+    Scope scope = scope(first.request());
     List<Specification> added = edits.stream().map(edit -> edit.document().content()).toList();
-    State present = state;
+    State present = first.isPreview() ? State.of(first.existing()) : state;
     Set<Specification.Key> replaced = new HashSet<>();
     for (Specification api : added) {
       replaced.add(api.key());
-      for (Specification moved : movedTo(api, present, scope)) {
-        replaced.add(moved.key());
-        writing.remove(moved.realm(), documents.kind().storeType(), moved.id());
-      }
+      movedTo(api, present, scope).forEach(moved -> replaced.add(moved.key()));
     }
     PathClaims claims = present.claims.without(replaced);
     if (!scope.hasAllPaths()) {
@@ -187,6 +190,16 @@ final class Specifications implements DocumentHandler<Specification> {
     }
     refuse(
         added.stream().flatMap(read -> claims.add(read).stream()).map(taken -> taken.told(scope)));
+  }
+
+  @Override
+  public void commit(List<Edit<Specification>> edits, SecretStore.Writing writing) {
+    for (Edit<Specification> edit : edits) {
+      if (edit.action() == Edit.Action.LOAD) {
+        movedTo(edit.document().content(), state, scope(edit.request()))
+            .forEach(it -> writing.remove(it.realm(), documents.kind().storeType(), it.id()));
+      }
+    }
   }
 
   private static void refuse(Stream<String> faults) {

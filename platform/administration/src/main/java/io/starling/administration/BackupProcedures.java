@@ -186,14 +186,16 @@ final class BackupProcedures {
     entries.keySet().removeIf(key -> !wanted.isEmpty() && !wanted.contains(key.realm()));
     Restore restore = new Restore(context, call, entries, backup.created(), user);
     call.record("backup", asked);
-    List<Map<String, String>> items = new ArrayList<>(run(call, restore));
+    ApplyPreview preview = new ApplyPreview(context.directory());
+    List<Map<String, String>> items = new ArrayList<>(run(call, restore, preview.directory()));
     if (backup.hasEvents() && items.stream().anyMatch(BackupProcedures::addsHolderOfEvents)) {
       call.warn(
           "events were not restored; to restore them, run 'starling backup load' on a stopped"
               + " node");
     }
     entries.keySet().removeIf(key -> !restore.includesDocumentsOf(key.realm()));
-    items.addAll(sections.restore(call, entries));
+    ApplyPreview restored = call.isPreview() ? preview : new ApplyPreview(context.directory());
+    items.addAll(sections.restore(restored, call, entries));
     return context.uploads().first(call.call().session(), items, Pages.limit(call));
   }
 
@@ -202,11 +204,10 @@ final class BackupProcedures {
         && Set.of("realm", "history").contains(item.get("kind"));
   }
 
-  private List<Map<String, String>> run(AdminCall call, Restore restore) {
+  private List<Map<String, String>> run(AdminCall call, Restore restore, SecurityDirectory draft) {
     LossGuard.Losses losses = guard.lossesOf(restore.compare(context.directory()));
     if (call.isPreview()) {
       losses.warnInPreview(call);
-      SecurityDirectory draft = context.directory().draft();
       List<Map<String, String>> items = restore.apply(draft);
       context.changes().check(draft);
       return items;

@@ -9,6 +9,7 @@ import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
 import io.starling.router.port.RealmSettings;
+import io.starling.security.directory.Changes;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class RealmProcedures {
 
   private static final String DEFINITION = "definition";
+  private static final String STEP = "step";
   private static final String SECTIONS = "sections";
   private static final List<String> LISTS = List.of("groups", "users", "sources", "grants");
 
@@ -127,6 +129,7 @@ final class RealmProcedures {
             .accepts("RealmDocument")
             .returns("Difference[]")
             .keywords(applyKeywords())
+            .keywords(flag("dry_run"))
             .tells("realm.applied")
             .at("POST /services/apply"),
         ofMaster("realm.diff", this::diff, object("realm"))
@@ -152,6 +155,7 @@ final class RealmProcedures {
       flag(Pruning.PRUNE),
       flag("force"),
       number("uploaded"),
+      number(STEP),
       number("limit"),
       flag(Pruning.KEEP_USERS),
       array(Pruning.KEEP_GROUPS)
@@ -317,12 +321,10 @@ final class RealmProcedures {
     return context.uploads().first(call.call().session(), differences, Pages.limit(call));
   }
 
-  /**
-   * Does what {@link #apply} would to a draft that nobody keeps. Realms that this one depends upon
-   * may be in the same file, and are not there yet.
-   */
+  /** Does to a preview what {@link #apply} would do. */
   private Object diff(AdminCall call) {
-    SecurityDirectory draft = context.directory().draft();
+    ApplyPreview preview = previewFor(call);
+    SecurityDirectory draft = preview.directory();
     PasswordMaker passwords = known(context.maker().forComparison());
     for (Map<String, @Nullable Object> other : call.dictsKeyword("beside")) {
       AdminCall aside = new AdminCall(call.call(), call.realm(), List.of()); // Nobody hears of it.
@@ -339,20 +341,69 @@ final class RealmProcedures {
     Map<String, @Nullable Object> whole = uploaded(call);
     RealmDifference difference = compare(draft, call, whole, passwords);
     guard.lossesOf(List.of(difference)).warnInPreview(call);
-    List<Map<String, String>> items = new ArrayList<>(apply(draft, call, difference));
-    context.changes().check(draft);
-    sections.compare(call, whole).forEach(section -> items.addAll(section.items()));
+    List<Map<String, String>> items = new ArrayList<>(difference.items());
+    rehearse(preview, call, difference, whole).forEach(section -> items.addAll(section.items()));
+    if (call.call().kwargs().containsKey(STEP)) {
+      preview.steps++;
+      context.uploads().keep(call.call().session(), preview);
+    }
     return told(call, items);
   }
 
+  /** A step after the first builds on the earlier ones, like the realms of a file. */
+  private ApplyPreview previewFor(AdminCall call) {
+    ApplyPreview earlier = context.uploads().takePreview(call.call().session());
+    long step = call.numberKeyword(STEP, 1);
+    if (step == 1) {
+      return new ApplyPreview(context.directory());
+    }
+    if (earlier == null || earlier.steps != step - 1) {
+      throw AdminException.invalid("step " + step + " is out of order; begin again with step 1");
+    }
+    return earlier;
+  }
+
+  /** Applies a realm's document to a preview, with every check that the change itself makes. */
+  private List<RealmSection.Difference> rehearse(
+      ApplyPreview preview,
+      AdminCall call,
+      RealmDifference difference,
+      Map<String, @Nullable Object> whole) {
+    SecurityDirectory realms = preview.directory();
+    Changes changes = context.changes();
+    if (!difference.items().isEmpty()) {
+      changes.checkRoom(realms, preview.storeGrowth, (draft, _) -> difference.apply(draft));
+    }
+    apply(realms, call, difference);
+    changes.check(realms);
+    List<RealmSection.Difference> ofSections = sections.compare(preview, call, whole);
+    for (RealmSection.Difference section : ofSections) {
+      changes.checkRoom(
+          realms, preview.storeGrowth, (_, writing) -> section.entries().accept(writing));
+    }
+    return ofSections;
+  }
+
   private Object apply(AdminCall call) {
+    if (call.flagKeyword("dry_run")) {
+      call.markAsPreview();
+      return diff(call);
+    }
+    if (call.call().kwargs().containsKey(STEP)) {
+      throw AdminException.invalid("step works only together with dry_run");
+    }
+    ApplyPreview preview = previewFor(call);
     Map<String, @Nullable Object> whole = uploaded(call);
     PasswordMaker passwords = new MadePasswords(known(context.maker()));
     // This first comparison also hashes the passwords, which would block other changes later.
-    LossGuard.Losses losses =
-        guard.lossesOf(List.of(compare(context.directory(), call, whole, passwords)));
+    RealmDifference difference = compare(preview.directory(), call, whole, passwords);
+    LossGuard.Losses losses = guard.lossesOf(List.of(difference));
     losses.requireForce(call);
-    List<RealmSection.Difference> ofSections = sections.compare(call, whole);
+    // Without documents, one transaction makes all changes, and is its own check.
+    List<RealmSection.Difference> ofSections =
+        sections.without(whole).size() == whole.size()
+            ? List.of()
+            : rehearse(preview, call, difference, whole);
     List<Map<String, String>> items =
         new ArrayList<>(
             context

@@ -1,8 +1,10 @@
 package io.starling.administration;
 
+import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A list of a feature's documents in {@code export}, {@code diff} and {@code apply}. */
@@ -12,9 +14,24 @@ public interface RealmSection {
    * What applying a section would change.
    *
    * @param items rows with {@code action}, {@code kind}, {@code name} and {@code changes}
+   * @param entries writes the documents' store entries, so that they can be measured
    * @param apply makes the changes, once the realm itself has been applied
    */
-  record Difference(List<Map<String, String>> items, Runnable apply) {}
+  record Difference(
+      List<Map<String, String>> items, Consumer<SecretStore.Writing> entries, Runnable apply) {}
+
+  /** Compares lists of documents, each with the result of the earlier ones. */
+  @FunctionalInterface
+  interface Comparison {
+
+    /**
+     * Makes every check that applying a realm's list would make. The preview has the realm.
+     *
+     * @param call has the keywords {@code prune} and {@code force}
+     * @throws AdminException if a document is refused, or a change has to be forced
+     */
+    Difference compare(AdminCall call, Uri realm, List<?> documents);
+  }
 
   /** Returns the list's key in a realm's document. */
   String key();
@@ -28,19 +45,14 @@ public interface RealmSection {
   /** Returns a realm's documents, with or without their inline secrets. */
   List<Map<String, @Nullable Object>> export(Uri realm, boolean withSecrets);
 
-  /**
-   * Compares documents with the stored ones. The realm may not exist yet.
-   *
-   * @param call has the keywords {@code prune} and {@code force}
-   * @throws IllegalArgumentException if a document is invalid, or a change has to be forced
-   */
-  Difference compare(AdminCall call, Uri realm, List<?> documents);
+  /** Begins a comparison with the stored documents. */
+  Comparison comparison(ApplyPreview preview);
 
   /** Returns the type of the section's entries in the store and in backups. */
   String storeType();
 
   /**
-   * Converts an entry of a backup into a document for {@link #compare}.
+   * Converts an entry of a backup into a document for a {@link Comparison}.
    *
    * @throws IllegalArgumentException if this node cannot read it
    */

@@ -3,6 +3,7 @@ package io.starling.administration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.security.directory.Realm;
+import io.starling.security.durable.QuotaExceeded;
 import io.starling.store.Cell;
 import io.starling.store.Key;
 import io.starling.wamp.uri.Uri;
@@ -79,12 +80,13 @@ final class RealmSections {
    * Compares the sections that a realm's document has. Others stay even with {@code prune}, so an
    * export from before a feature existed deletes none of its documents.
    */
-  List<RealmSection.Difference> compare(AdminCall call, Map<String, @Nullable Object> document) {
+  List<RealmSection.Difference> compare(
+      ApplyPreview preview, AdminCall call, Map<String, @Nullable Object> document) {
     List<RealmSection.Difference> differences = new ArrayList<>();
     Uri realm = Uri.of(String.valueOf(document.get("uri")));
     for (RealmSection section : all) {
       if (document.get(section.key()) instanceof List<?> documents) {
-        differences.add(section.compare(call, realm, documents));
+        differences.add(preview.compare(section, call, realm, documents));
       } else if (document.get(section.key()) != null) {
         throw AdminException.invalid(section.key() + ": expected a list");
       }
@@ -96,14 +98,15 @@ final class RealmSections {
    * Loads the documents of a backup, one by one, into realms that have been restored. A refused
    * document is a warning. Newer documents stay. A preview only compares.
    */
-  List<Map<String, String>> restore(AdminCall call, Map<Key, Map<String, byte[]>> entries) {
+  List<Map<String, String>> restore(
+      ApplyPreview preview, AdminCall call, Map<Key, Map<String, byte[]>> entries) {
     List<Map<String, String>> items = new ArrayList<>();
     for (RealmSection section : all) {
       entries.forEach(
           (key, fields) -> {
             byte[] value = fields.get(Cell.WHOLE);
             if (value != null && key.type().equals(section.storeType())) {
-              items.addAll(restore(call, section, key, new String(value, UTF_8)));
+              items.addAll(restore(preview, call, section, key, new String(value, UTF_8)));
             }
           });
     }
@@ -111,16 +114,16 @@ final class RealmSections {
   }
 
   private static List<Map<String, String>> restore(
-      AdminCall call, RealmSection section, Key key, String value) {
+      ApplyPreview preview, AdminCall call, RealmSection section, Key key, String value) {
     Uri realm = Uri.of(key.realm());
     try {
       RealmSection.Difference difference =
-          section.compare(call, realm, List.of(section.read(realm, key.id(), value)));
+          preview.compare(section, call, realm, List.of(section.read(realm, key.id(), value)));
       if (!call.isPreview()) {
         difference.apply().run();
       }
       return difference.items().stream().map(item -> inRealm(key.realm(), item)).toList();
-    } catch (IllegalArgumentException | AdminException refused) {
+    } catch (IllegalArgumentException | AdminException | QuotaExceeded refused) {
       call.warnOfRefusal(
           key.id()
               + " of "

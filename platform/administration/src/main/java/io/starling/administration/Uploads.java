@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What is too long for one message of a session: the document of a realm, which comes in parts
- * until a call needs all of it, and the list that answers that call, which is fetched in parts.
- * Both belong to the session and are gone when it ends.
+ * until a call needs all of it, and the list that answers that call, which is fetched in parts. A
+ * file with several realms also needs their preview. All belong to the session and are gone when it
+ * ends.
  *
  * <p>Threads: safe for all.
  */
@@ -33,6 +34,7 @@ public final class Uploads {
     final Deque<byte[]> parts = new ArrayDeque<>();
     long bytes;
     List<Map<String, String>> answer = List.of();
+    @Nullable ApplyPreview preview;
     boolean isOver;
   }
 
@@ -73,6 +75,7 @@ public final class Uploads {
     if (own != null) {
       synchronized (own) {
         own.isOver = true;
+        own.preview = null;
         clear(own);
       }
     }
@@ -157,6 +160,27 @@ public final class Uploads {
   @SuppressWarnings("unchecked") // Made by join.
   private static void addTo(List<?> present, List<?> more) {
     ((List<Object>) present).addAll(more);
+  }
+
+  /** Keeps a preview for the session's next call. */
+  void keep(long session, ApplyPreview preview) {
+    OfSession own = of(session);
+    synchronized (own) {
+      own.preview = preview;
+    }
+  }
+
+  /** Returns the preview that was kept, and keeps it no longer; null if there is none. */
+  @Nullable ApplyPreview takePreview(long session) {
+    OfSession own = sessions.get(session);
+    if (own == null) {
+      return null;
+    }
+    synchronized (own) {
+      ApplyPreview kept = own.preview;
+      own.preview = null;
+      return kept;
+    }
   }
 
   /** Returns the first of a list, and keeps the others for {@link #rest}. */

@@ -67,12 +67,8 @@ public final class MasterAccess {
     check(draft, providerGroups.get());
   }
 
-  /** Like {@link #check}, for a change after which the OpenID providers assign these groups. */
-  public void checkProviderGroups(Set<String> groups) {
-    check(directory, groups);
-  }
-
-  private void check(SecurityDirectory draft, Set<String> groupsAfter) {
+  /** Like {@link #check(SecurityDirectory)}, if the OpenID providers then assign these groups. */
+  public void check(SecurityDirectory draft, Set<String> groupsAfter) {
     Realm before = directory.realm(master);
     Realm after = draft.realm(master);
     if (before == null) {

@@ -7,7 +7,6 @@ import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.CreatorRights;
 import io.starling.events.consumer.definition.Definition;
 import io.starling.events.consumer.definition.Definition.Creator;
-import io.starling.events.consumer.definition.Definitions;
 import io.starling.events.consumer.progress.Letters;
 import io.starling.events.consumer.progress.Missed;
 import io.starling.events.consumer.running.Consumers;
@@ -18,14 +17,17 @@ import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.Edit;
 import io.starling.kit.report.Subject;
 import io.starling.router.memory.TopicMatch;
+import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks and completes each change of a consumer, from a call or from a realm's file. */
@@ -65,7 +67,11 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
 
   @Override
   public void prepareAll(List<Edit<Definition>> edits) {
-    StartPositions starts = starts();
+    if (edits.isEmpty()) {
+      return;
+    }
+    SecurityDirectory realms = edits.getFirst().realms(directory);
+    StartPositions starts = new StartPositions(consumers, realms);
     for (Edit<Definition> edit : edits) {
       try {
         prepare(edit, starts);
@@ -91,7 +97,9 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       Subject deleted = new Subject(next.realm(), Definition.KIND, next.name()).afterDeletion();
       discard(edit, deleted, Discards.ofDeletion(consumers, next));
       abandonLetters(edit, deleted, next);
-      starts.abandonLetters(next);
+      if (!edit.isPreview()) {
+        starts.abandonLetters(next);
+      }
     }
     edit.store(edit.document().with(next.withPaused(edit.document().isPaused())));
   }
@@ -100,7 +108,7 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     Document<Definition> stored = edit.before();
     Definition next = stored == null ? created(edit) : edited(edit, stored.content());
     check(edit, next.document(), starts);
-    CreatorRights rights = consumers.rightsOf(next);
+    CreatorRights rights = rightsOf(edit, next);
     boolean mayWait = edit.call() == null || next.creator().kind() == Creator.Kind.REMOVED;
     String refusal = mayWait ? null : rights.refusal();
     if (refusal != null) {
@@ -109,7 +117,7 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     next = next.withProtection(next.protects() || rights.mayProtect());
     warnAboutProtection(edit, next);
     Uri earlierTopic = stored == null ? null : stored.content().document().deadLetter();
-    if (!Objects.equals(earlierTopic, next.document().deadLetter())) {
+    if (!edit.isPreview() && !Objects.equals(earlierTopic, next.document().deadLetter())) {
       if (stored != null) {
         starts.abandonLetters(stored.content());
       }
@@ -121,9 +129,25 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       reportDiscards(edit, stored.content(), next.document());
       return next;
     }
+    if (edit.isPreview()) {
+      starts().check(next);
+      return next;
+    }
     return edit.call() == null
         ? starts.declared(next)
         : next.restartedAt(starts.resolve(next.realm(), next.document()));
+  }
+
+  private CreatorRights rightsOf(Edit<Definition> edit, Definition consumer) {
+    if (!edit.isPreview() || consumer.creator().kind() != Creator.Kind.USER) {
+      return consumers.rightsOf(consumer);
+    }
+    SecurityDirectory realms = edit.realms(directory).draft(); // An authorizer stays a listener.
+    return new CreatorRights(
+        new DirectoryAuthorizer(realms).in(consumer.realm()),
+        realms,
+        consumers.definitions(),
+        consumer);
   }
 
   private void reportDiscards(Edit<Definition> edit, Definition before, ConsumerDocument next) {
@@ -235,24 +259,28 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
   }
 
   @Override
-  public void commit(List<Edit<Definition>> edits, SecretStore.Writing writing) {
-    int added = 0;
+  public void verify(List<Edit<Definition>> edits) {
     for (Edit<Definition> edit : edits) {
       Definition next = edit.document().content();
       Document<Definition> before = edit.before();
-      if (edit.action() == Edit.Action.DELETE) {
-        consumers.removeProgress(next, writing);
-      } else if (before == null || !before.content().creator().equals(next.creator())) {
-        checkLimits(next, before == null, added++);
-      }
-      if (mayRepair(edit)) {
-        consumers.retryNow(next, writing);
-      }
       boolean wasProtecting = before != null && before.content().protects();
-      if (next.protects() && !wasProtecting && !consumers.rightsOf(next).mayProtect()) {
+      if (next.protects() && !wasProtecting && !rightsOf(edit, next).mayProtect()) {
         throw AdminException.invalid(
             "procedure: another consumer has just reserved this procedure to protect it against"
                 + " forged events; you need a grant of wamp.call on exactly its URI");
+      }
+    }
+    checkLimits(edits);
+  }
+
+  @Override
+  public void commit(List<Edit<Definition>> edits, SecretStore.Writing writing) {
+    for (Edit<Definition> edit : edits) {
+      if (edit.action() == Edit.Action.DELETE) {
+        consumers.removeProgress(edit.document().content(), writing);
+      }
+      if (mayRepair(edit)) {
+        consumers.retryNow(edit.document().content(), writing);
       }
     }
   }
@@ -287,17 +315,30 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     }
   }
 
-  /** {@code added} is the number of consumers that the same transaction adds before this one. */
-  private void checkLimits(Definition consumer, boolean isNew, int added) {
-    Definitions all = consumers.definitions();
-    Uri realm = consumer.realm();
-    Creator creator = consumer.creator();
-    if (isNew && all.count(realm) + added >= settings.perRealm()) {
+  /** Only an edit that gives a realm or a user one more consumer can exceed a limit. */
+  private void checkLimits(List<Edit<Definition>> edits) {
+    Set<Creator> gaining = new HashSet<>();
+    for (Edit<Definition> edit : edits) {
+      Creator creator = edit.document().content().creator();
+      Document<Definition> before = edit.before();
+      if (before == null || !before.content().creator().equals(creator)) {
+        gaining.add(creator);
+      }
+    }
+    if (gaining.isEmpty()) {
+      return;
+    }
+    Uri realm = edits.getFirst().document().realm();
+    List<Document<Definition>> all = Edit.resultIn(realm, edits);
+    if (all.size() > settings.perRealm() && edits.stream().anyMatch(it -> it.before() == null)) {
       throw tooMany("realm " + realm, settings.perRealm(), "per-realm");
     }
-    if (creator.kind() == Creator.Kind.USER
-        && all.count(realm, creator) + added >= settings.perUser()) {
-      throw tooMany("user " + creator.name(), settings.perUser(), "per-user");
+    for (Creator creator : gaining) {
+      if (creator.kind() == Creator.Kind.USER
+          && all.stream().filter(it -> it.content().creator().equals(creator)).count()
+              > settings.perUser()) {
+        throw tooMany("user " + creator.name(), settings.perUser(), "per-user");
+      }
     }
   }
 

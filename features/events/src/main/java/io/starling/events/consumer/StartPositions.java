@@ -81,6 +81,14 @@ final class StartPositions {
         : place;
   }
 
+  /** Refuses a start after an unknown publication. The consumer's history may not exist yet. */
+  void check(Definition consumer) {
+    ConsumerDocument document = consumer.document();
+    if (document.firstEvent() instanceof Start.AfterPublication) {
+      var _ = resolve(consumer.realm(), document);
+    }
+  }
+
   /** Returns the position after the events that a consumer's dead-letter topic has now. */
   Place endOfLetters(Definition consumer) {
     Uri realm = consumer.realm();

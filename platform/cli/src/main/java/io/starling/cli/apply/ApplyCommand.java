@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "apply",
     description =
-        "Changes realms to match a YAML or JSON file. Changes each realm in one atomic"
-            + " step, and prints the changes. If the file is invalid, nothing changes. The file"
+        "Changes realms to match a YAML or JSON file, and prints the changes. If any part"
+            + " of the file is refused, nothing changes. The file"
             + " contains a realm, a list of realms, or an object with a list 'realms'; separate"
             + " several documents with ---. Anything that the file does not mention is kept.")
 public class ApplyCommand implements Callable<Integer> {
@@ -42,6 +42,7 @@ public class ApplyCommand implements Callable<Integer> {
   private static final String UNRESOLVED = "unresolved";
 
   static final String DIFF = "realm.diff";
+  private static final String APPLY = "realm.apply";
 
   private final Terminal terminal;
 
@@ -89,7 +90,7 @@ public class ApplyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    run("realm.apply");
+    run(APPLY);
     return ExitCode.DONE;
   }
 
@@ -115,10 +116,10 @@ public class ApplyCommand implements Callable<Integer> {
         check(realms, order, session);
         if (prune && !keepUsers && !yes) {
           ChangeList.confirm(
-              terminal, preview -> new Sending(realms, order, session, DIFF, preview).all());
+              terminal, preview -> new Sending(realms, order, session, DIFF, true, preview).all());
         }
       }
-      new Sending(realms, order, session, procedure, rows).all();
+      new Sending(realms, order, session, procedure, procedure.equals(DIFF), rows).all();
     }
   }
 
@@ -135,33 +136,20 @@ public class ApplyCommand implements Callable<Integer> {
         }
       }
     } catch (CommandFailure failure) {
-      ignoreIfNotAuthorized(failure);
+      if (!String.valueOf(failure.getMessage()).contains(WampUris.NOT_AUTHORIZED.text())) {
+        throw failure;
+      }
     }
     return prototypes;
   }
 
-  private static void ignoreIfNotAuthorized(CommandFailure failure) {
-    if (!String.valueOf(failure.getMessage()).contains(WampUris.NOT_AUTHORIZED.text())) {
-      throw failure;
-    }
-  }
-
-  /**
-   * Has the node compare several realms, which fails before any of them is changed. It cannot when
-   * one is there twice, whose second part may need the first, nor for those who may only apply.
-   */
+  /** The node checks a single realm by itself. Several need a dry run before the first changes. */
   private void check(RealmFile realms, RealmOrder order, AdminOptions.Session session)
       throws IOException {
-    int count = realms.realms().size();
-    Stream<?> uris = realms.realms().stream().map(realm -> realm.content().get("uri"));
-    if (count == 1 || uris.distinct().count() < count) {
+    if (realms.realms().size() == 1) {
       return;
     }
-    try {
-      new Sending(realms, order, session, DIFF, null).all();
-    } catch (CommandFailure failure) {
-      ignoreIfNotAuthorized(failure);
-    }
+    new Sending(realms, order, session, APPLY, true, null).all();
     if (session.refusals() > 0) {
       throw new CommandFailure("starling: nothing was changed, because a realm needs --force");
     }
@@ -173,10 +161,8 @@ public class ApplyCommand implements Callable<Integer> {
     private final RealmOrder order;
     private final AdminOptions.Session session;
     private final String procedure;
+    private final boolean isPreview;
     private final @Nullable Consumer<List<?>> rows;
-
-    /** What a comparison has to be told, since it makes no realm before the next. */
-    private final @Nullable Dependencies dependencies;
 
     private int number;
     private int uploaded;
@@ -192,13 +178,14 @@ public class ApplyCommand implements Callable<Integer> {
         RealmOrder order,
         AdminOptions.Session session,
         String procedure,
+        boolean isPreview,
         @Nullable Consumer<List<?>> rows) {
       this.realms = realms;
       this.order = order;
       this.session = session;
       this.procedure = procedure;
       this.rows = rows;
-      this.dependencies = procedure.equals(DIFF) ? new Dependencies(order) : null;
+      this.isPreview = isPreview;
     }
 
     void all() throws IOException {
@@ -220,9 +207,6 @@ public class ApplyCommand implements Callable<Integer> {
     private void send(Map<String, @Nullable Object> part, RealmFile.@Nullable Realm last) {
       if (last != null) {
         allowForwardReferences(part, last);
-      }
-      if (dependencies != null) {
-        dependencies.add(part, last != null);
       }
       for (Object value : part.values()) {
         objects += value instanceof List<?> some ? some.size() : 0;
@@ -258,9 +242,11 @@ public class ApplyCommand implements Callable<Integer> {
       if (uploaded > 0) {
         kwargs.put("uploaded", uploaded);
       }
-      List<?> beside = dependencies == null ? List.of() : dependencies.of(part);
-      if (!beside.isEmpty()) {
-        kwargs.put("beside", beside);
+      if (isPreview && realms.realms().size() > 1) {
+        kwargs.put("step", number + 1);
+      }
+      if (isPreview && procedure.equals(APPLY)) {
+        kwargs.put("dry_run", true);
       }
       session.says(uri + ", " + place);
       differences(uri, part, kwargs, last);

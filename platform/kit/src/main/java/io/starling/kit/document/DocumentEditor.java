@@ -9,7 +9,6 @@ import io.starling.kit.document.Edit.Action;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
 import io.starling.security.model.RealmDefinition;
-import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.store.StoreException;
 import io.starling.wamp.uri.Uri;
@@ -37,15 +36,6 @@ public final class DocumentEditor<T> {
   private static final Logger LOG = LoggerFactory.getLogger(DocumentEditor.class);
   private static final String CONFLICT = "conflict";
   private static final int ATTEMPTS = 10;
-
-  private static final SecretStore.Writing DISCARDED =
-      new SecretStore.Writing() {
-        @Override
-        public void put(Entry entry) {}
-
-        @Override
-        public void remove(Uri realm, String kind, String id) {}
-      };
 
   /**
    * Who asks for a change, and how.
@@ -107,12 +97,18 @@ public final class DocumentEditor<T> {
   }
 
   private final DocumentStore<T> store;
+  private final DocumentBasis<T> basis;
   private final DocumentKind<T> kind;
   private final DocumentContext context;
   private final DocumentHandler<T> handler;
 
-  DocumentEditor(DocumentStore<T> store, DocumentContext context, DocumentHandler<T> handler) {
+  DocumentEditor(
+      DocumentStore<T> store,
+      DocumentBasis<T> basis,
+      DocumentContext context,
+      DocumentHandler<T> handler) {
     this.store = store;
+    this.basis = basis;
     this.kind = store.kind();
     this.context = context;
     this.handler = handler;
@@ -144,7 +140,7 @@ public final class DocumentEditor<T> {
   /** Refuses what {@link #load} would refuse, and stores nothing. */
   public Plan<T> check(@Nullable Object input, Request request) {
     Plan<T> plan = requireHarmless(plan(input, request, new Findings()), request);
-    handler.commit(plan.edits(), DISCARDED);
+    verify(plan.edits());
     requireRoom(plan.edits(), build(plan.edits()));
     return plan;
   }
@@ -271,7 +267,7 @@ public final class DocumentEditor<T> {
     for (Document<T> before : documents) {
       Document<T> after =
           action == Action.DELETE ? before : before.withPaused(action == Action.PAUSE);
-      Edit<T> edit = new Edit<>(action, request, before, after);
+      Edit<T> edit = new Edit<>(basis, action, request, before, after);
       handler.prepare(edit);
       plan.edits().add(edit);
     }
@@ -286,7 +282,7 @@ public final class DocumentEditor<T> {
       return found;
     }
     for (String id : kind.ids(name)) {
-      Document<T> document = store.find(request.realm(), id);
+      Document<T> document = basis.find(request.realm(), id);
       if (document != null) {
         found.add(document);
       }
@@ -311,8 +307,10 @@ public final class DocumentEditor<T> {
   List<Document<T>> visible(Request request) {
     Predicate<Uri> realms = realmsOf(request);
     return kind.scope() == Scope.REALM_IN_DOCUMENT
-        ? store.all().stream().filter(document -> realms.test(document.realm())).toList()
-        : store.in(request.realm());
+        ? basis.documents().values().stream()
+            .filter(document -> realms.test(document.realm()))
+            .toList()
+        : basis.in(request.realm());
   }
 
   private boolean deleteUnreadable(String name, Request request) {
@@ -389,13 +387,13 @@ public final class DocumentEditor<T> {
       throw new IllegalArgumentException(
           document + " belongs to the realm " + realm + ", which you may not administer");
     }
-    Document<T> before = store.find(realm, id);
+    Document<T> before = basis.find(realm, id);
     Boolean paused = item.paused();
     boolean staysPaused =
         before != null && before.isPaused() && !store.removals().hasPaused(DocumentId.of(before));
     boolean isPaused = paused == null ? staysPaused : paused;
     return new Edit<>(
-        Action.LOAD, request, before, new Document<>(realm, id, item.content(), isPaused));
+        basis, Action.LOAD, request, before, new Document<>(realm, id, item.content(), isPaused));
   }
 
   private Plan<T> requireHarmless(Plan<T> plan, Request request) {
@@ -410,6 +408,12 @@ public final class DocumentEditor<T> {
   }
 
   // ---------------------------------------------------------------------------- storing
+
+  private void verify(List<Edit<T>> edits) {
+    if (!edits.isEmpty()) {
+      handler.verify(edits);
+    }
+  }
 
   private Plan<T> apply(Supplier<Plan<T>> planner) {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -468,6 +472,7 @@ public final class DocumentEditor<T> {
         written,
         writing -> {
           edits.forEach(this::requireCurrent);
+          verify(edits);
           handler.commit(edits, writing);
           requireRoom(edits, written);
           for (Edit<T> edit : edits) {

@@ -67,11 +67,17 @@ public interface DocumentHandler<T> {
   }
 
   /**
-   * Runs inside the transaction that stores the edits, to check conditions that involve other
-   * documents, and to write or remove related entries. {@code check} calls it with a transaction
-   * that is discarded. It must not block.
+   * Checks the conditions that involve other documents, which it gets from {@link Edit#result}. It
+   * runs inside the transaction that stores the edits, and for {@code check} and {@code diff}.
+   * There is at least one edit. It must not block, and must have no side effects.
    *
    * @throws RuntimeException to refuse all edits
+   */
+  default void verify(List<Edit<T>> edits) {}
+
+  /**
+   * Writes or removes related entries, inside the transaction that stores the edits. It must not
+   * block, and must refuse nothing, because {@code diff} could not predict that.
    */
   default void commit(List<Edit<T>> edits, SecretStore.Writing writing) {}
 

@@ -10,7 +10,8 @@ public record DocumentId(Uri realm, String id) {
   public static final Comparator<DocumentId> ORDER =
       Comparator.comparing((DocumentId key) -> key.realm().text()).thenComparing(DocumentId::id);
 
-  static DocumentId of(Document<?> document) {
+  /** Returns the id of a document. */
+  public static DocumentId of(Document<?> document) {
     return new DocumentId(document.realm(), document.id());
   }
 }

@@ -66,6 +66,18 @@ final class DocumentMemory<T> {
     growth.forEach(quota::requireRoom);
   }
 
+  /** Returns by how many bytes an edit increases the memory of its realm's documents. */
+  long growthBy(Edit<T> edit) {
+    Document<T> before = edit.before();
+    return (edit.action() == Edit.Action.DELETE ? 0 : measure(edit.document()).bytes)
+        - (before == null ? 0 : measure(before).bytes);
+  }
+
+  /** Throws the quota's refusal if a realm's documents cannot grow by so many bytes. */
+  void requireRoom(Uri realm, long growth) {
+    quota.requireRoom(realm, growth);
+  }
+
   /** Replaces a document's charge. Null releases it. */
   void charge(DocumentId key, @Nullable Measured<T> next) {
     Measured<T> before = next == null ? charged.remove(key) : charged.put(key, next);

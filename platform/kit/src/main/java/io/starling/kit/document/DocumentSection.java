@@ -2,13 +2,16 @@ package io.starling.kit.document;
 
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
+import io.starling.administration.ApplyPreview;
 import io.starling.administration.RealmSection;
 import io.starling.documents.Findings;
 import io.starling.documents.json.Json;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.Edit.Action;
+import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,22 +94,26 @@ final class DocumentSection<T> implements RealmSection {
   }
 
   @Override
-  public Difference compare(AdminCall call, Uri realm, List<?> documents) {
+  public Comparison comparison(ApplyPreview preview) {
+    DocumentBasis<T> basis = store.copyFor(preview.directory());
+    return (call, realm, documents) -> compare(preview, basis, call, realm, documents);
+  }
+
+  private Difference compare(
+      ApplyPreview preview, DocumentBasis<T> basis, AdminCall call, Uri realm, List<?> documents) {
     if (kind.scope() == DocumentKind.Scope.CLUSTER && !realm.equals(context.masterRealm())) {
       throw AdminException.invalid(
           key() + ": can be defined only in the realm " + context.masterRealm());
     }
     Request request = new Request(call, realm, false, call.flagKeyword("force"));
-    DocumentEditor<T> editor =
-        new DocumentEditor<>(
-            store,
-            kind.scope() == DocumentKind.Scope.CLUSTER ? acceptingLaterRealms(call) : context,
-            handler);
+    DocumentContext seen =
+        kind.scope() == DocumentKind.Scope.CLUSTER ? acceptingLaterRealms(call, preview) : context;
+    DocumentEditor<T> planner = new DocumentEditor<>(store, basis, seen, handler);
     Set<DocumentId> unlisted = new LinkedHashSet<>();
-    store.in(realm).forEach(document -> unlisted.add(DocumentId.of(document)));
+    basis.in(realm).forEach(document -> unlisted.add(DocumentId.of(document)));
     List<Integer> edited = new ArrayList<>();
     for (int i = 0; i < documents.size(); i++) {
-      Document<T> unedited = exportedAs(realm, documents.get(i));
+      Document<T> unedited = exportedAs(basis, realm, documents.get(i));
       if (unedited == null) {
         edited.add(i);
       } else {
@@ -114,43 +121,92 @@ final class DocumentSection<T> implements RealmSection {
       }
     }
 
-    List<Map<String, String>> items = new ArrayList<>();
-    List<Object> changed = new ArrayList<>();
-    List<ParsedDocuments.Item<T>> parsed = parse(editor, documents, edited, request, call);
+    Map<Edit<T>, Object> loads = new LinkedHashMap<>();
+    List<ParsedDocuments.Item<T>> parsed = parse(planner, documents, edited, request, call);
     for (int i = 0; i < parsed.size(); i++) {
-      Edit<T> edit = editor.edit(parsed.get(i), request);
+      Edit<T> edit = planner.edit(parsed.get(i), request);
       unlisted.remove(DocumentId.of(edit.document()));
-      Map<String, String> item = difference(edit);
-      if (item != null) {
-        items.add(item);
-        changed.add(documents.get(edited.get(i)));
+      if (differs(edit)) {
+        loads.put(edit, documents.get(edited.get(i)));
       }
     }
     List<DocumentId> pruned = call.flagKeyword("prune") ? List.copyOf(unlisted) : List.of();
-    for (Document<T> document : find(pruned)) {
-      preview(new Edit<>(Action.DELETE, request, document, document));
-      items.add(item("remove", document, ""));
-    }
+    List<Edit<T>> deletions =
+        pruned.stream()
+            .map(id -> Objects.requireNonNull(basis.find(id.realm(), id.id())))
+            .map(document -> new Edit<>(basis, Action.DELETE, request, document, document))
+            .toList();
+    rehearse(preview, basis, deletions);
+    rehearse(preview, basis, List.copyOf(loads.keySet()));
+    loads.keySet().removeIf(edit -> !differs(edit));
+
+    List<Edit<T>> edits = Stream.concat(loads.keySet().stream(), deletions.stream()).toList();
+    DocumentEditor<T> editor = store.editorWith(seen);
     return new Difference(
-        items,
+        edits.stream().map(this::item).toList(),
+        writing -> edits.forEach(edit -> write(edit, writing)),
         () -> {
           if (!pruned.isEmpty()) {
             run(call, () -> editor.change(Action.DELETE, () -> find(pruned), request));
           }
-          if (!changed.isEmpty()) {
-            run(call, () -> editor.load(changed, request));
+          if (!loads.isEmpty()) {
+            run(call, () -> editor.load(List.copyOf(loads.values()), request));
           }
         });
+  }
+
+  /** Makes the checks that storing some edits would make, and adds the edits to a preview. */
+  private void rehearse(ApplyPreview preview, DocumentBasis<T> basis, List<Edit<T>> planned) {
+    if (planned.isEmpty()) {
+      return;
+    }
+    List<Edit<T>> edits;
+    try {
+      handler.prepareAll(planned);
+      // Preparing can complete a document, so that nothing differs after all.
+      edits = planned.stream().filter(this::differs).toList();
+      if (!edits.isEmpty()) {
+        handler.verify(edits);
+      }
+    } catch (IllegalArgumentException | AdminException refused) {
+      throw AdminException.invalid(key() + ": " + refused.getMessage());
+    }
+    for (Edit<T> edit : edits) {
+      Document<T> document = edit.document();
+      String objection = edit.objection();
+      if (objection != null && !edit.request().isForced()) {
+        throw AdminException.invalid(kind.noun() + " " + document.id() + ": " + objection);
+      }
+    }
+    Map<Uri, Long> growth = new HashMap<>();
+    for (Edit<T> edit : edits) {
+      Uri realm = edit.document().realm();
+      growth.put(realm, preview.addDocumentMemory(realm, store.memory().growthBy(edit)));
+    }
+    if (planned.getFirst().action() == Action.LOAD) {
+      growth.forEach(store.memory()::requireRoom);
+    }
+    edits.forEach(basis::add);
+  }
+
+  private void write(Edit<T> edit, SecretStore.Writing writing) {
+    Document<T> document = edit.document();
+    if (edit.action() == Action.DELETE) {
+      writing.remove(document.realm(), kind.storeType(), document.id());
+    } else {
+      writing.put(store.entry(document));
+    }
   }
 
   /**
    * Returns the stored document of which a value is the unedited export. That value is not parsed,
    * so a stored document that fails today's checks does not block the rest of a file.
    */
-  private @Nullable Document<T> exportedAs(Uri realm, @Nullable Object value) {
+  private @Nullable Document<T> exportedAs(
+      DocumentBasis<T> basis, Uri realm, @Nullable Object value) {
     Document<T> stored =
         value instanceof Map<?, ?> map && map.get(kind.key()) instanceof String id
-            ? store.find(realm, id)
+            ? basis.find(realm, id)
             : null;
     return stored != null
             && (plain(value).equals(plain(export(stored, false)))
@@ -160,12 +216,12 @@ final class DocumentSection<T> implements RealmSection {
   }
 
   /** A bridge in the master realm can name a realm that comes later in the same file. */
-  private DocumentContext acceptingLaterRealms(AdminCall call) {
+  private DocumentContext acceptingLaterRealms(AdminCall call, ApplyPreview preview) {
     return new DocumentContext(
         context.store(),
         context.masterRealm(),
         realm -> {
-          if (!context.hasRealm().test(realm)) {
+          if (preview.directory().realm(realm) == null) {
             call.warn(key() + ": the realm " + realm + " does not exist yet");
           }
           return true;
@@ -227,32 +283,21 @@ final class DocumentSection<T> implements RealmSection {
     }
   }
 
-  private @Nullable Map<String, String> difference(Edit<T> edit) {
+  private boolean differs(Edit<T> edit) {
+    Document<T> before = edit.before();
+    return before == null
+        || edit.action() == Action.DELETE
+        || !changes(before, edit.document()).isEmpty();
+  }
+
+  private Map<String, String> item(Edit<T> edit) {
     Document<T> before = edit.before();
     if (before == null) {
       return item("add", edit.document(), "");
     }
-    if (!changes(before, edit.document()).isEmpty()) {
-      preview(edit); // It can complete the document, so that nothing differs after all.
-    }
-    String changes = changes(before, edit.document());
-    return changes.isEmpty() ? null : item("update", before, changes);
-  }
-
-  /**
-   * Refuses an edit that has to be forced, before anything is changed. Other refusals wait until
-   * the edit is made, because they may be about a history that the same file adds.
-   */
-  private void preview(Edit<T> edit) {
-    try {
-      handler.prepare(edit);
-    } catch (IllegalArgumentException | AdminException _) {
-      return;
-    }
-    String objection = edit.objection();
-    if (objection != null && !edit.request().isForced()) {
-      throw AdminException.invalid(kind.noun() + " " + edit.document().id() + ": " + objection);
-    }
+    return edit.action() == Action.DELETE
+        ? item("remove", before, "")
+        : item("update", before, changes(before, edit.document()));
   }
 
   /** Names the keys that differ. Values are shown only if they are short and redacted. */

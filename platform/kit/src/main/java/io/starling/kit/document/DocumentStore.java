@@ -8,6 +8,7 @@ import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentMemory.Measured;
 import io.starling.kit.report.JobStatus;
 import io.starling.security.directory.Change.UserChanged;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.text.FailureText;
@@ -54,6 +55,7 @@ public final class DocumentStore<T> {
   private final DeclaredDocuments<T> declared;
   private final ConcurrentNavigableMap<DocumentId, Document<T>> documents =
       new ConcurrentSkipListMap<>(DocumentId.ORDER);
+  private final DocumentBasis<T> stored = new DocumentBasis<>(documents, null);
   private final Map<DocumentId, String> problems = new ConcurrentSkipListMap<>(DocumentId.ORDER);
 
   /** Stored documents that this node cannot run, with the memory that was free for each. */
@@ -101,7 +103,7 @@ public final class DocumentStore<T> {
 
   /** Returns a document; null if there is none that this node can read. */
   public @Nullable Document<T> find(Uri realm, String id) {
-    return documents.get(new DocumentId(realm, id));
+    return stored.find(realm, id);
   }
 
   /** Returns a live view of all documents, sorted by realm and id. */
@@ -111,9 +113,7 @@ public final class DocumentStore<T> {
 
   /** Returns a realm's documents, sorted by id. */
   public List<Document<T>> in(Uri realm) {
-    return documents.tailMap(new DocumentId(realm, "")).values().stream()
-        .takeWhile(document -> document.realm().equals(realm))
-        .toList();
+    return stored.in(realm);
   }
 
   /**
@@ -219,7 +219,11 @@ public final class DocumentStore<T> {
 
   /** Returns the operations that change documents. */
   public DocumentEditor<T> editor() {
-    return new DocumentEditor<>(this, context, handler);
+    return editorWith(context);
+  }
+
+  DocumentEditor<T> editorWith(DocumentContext seen) {
+    return new DocumentEditor<>(this, stored, seen, handler);
   }
 
   /**
@@ -251,6 +255,11 @@ public final class DocumentStore<T> {
   /** Returns the documents that this node's configuration declares. */
   public DeclaredDocuments<T> declared() {
     return declared;
+  }
+
+  /** Returns a copy of the documents, for a preview that has some realms. */
+  DocumentBasis<T> copyFor(SecurityDirectory realms) {
+    return new DocumentBasis<>(new TreeMap<>(documents), realms);
   }
 
   DocumentRemovals removals() {

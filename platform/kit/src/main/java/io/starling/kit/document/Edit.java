@@ -1,11 +1,15 @@
 package io.starling.kit.document;
 
 import io.starling.administration.AdminCall;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,24 +41,38 @@ public final class Edit<T> {
   /** Whether the edit follows from the document's removal from the configuration. */
   boolean isRemoval;
 
+  private final DocumentBasis<T> basis;
   private final Action action;
   private final DocumentEditor.Request request;
   private final @Nullable Document<T> before;
   private Document<T> document;
 
   Edit(
+      DocumentBasis<T> basis,
       Action action,
       DocumentEditor.Request request,
       @Nullable Document<T> before,
       Document<T> document) {
+    this.basis = basis;
     this.action = action;
     this.request = request;
     this.before = before;
     this.document = document;
   }
 
-  /** Returns the documents that will exist after some edits. */
-  public static <T> List<Document<T>> result(List<Edit<T>> edits, Collection<Document<T>> stored) {
+  /** Returns the documents of all realms that will exist after the edits of one operation. */
+  public static <T> List<Document<T>> result(List<Edit<T>> edits) {
+    return result(edits, edits.getFirst().existing());
+  }
+
+  /** Like {@link #result(List)}, for one realm. */
+  public static <T> List<Document<T>> resultIn(Uri realm, List<Edit<T>> edits) {
+    return result(edits, edits.getFirst().basis.in(realm)).stream()
+        .filter(document -> document.realm().equals(realm))
+        .toList();
+  }
+
+  private static <T> List<Document<T>> result(List<Edit<T>> edits, Collection<Document<T>> stored) {
     Map<DocumentId, Document<T>> all = new LinkedHashMap<>();
     stored.forEach(document -> all.put(DocumentId.of(document), document));
     for (Edit<T> edit : edits) {
@@ -63,6 +81,24 @@ public final class Edit<T> {
           (_, _) -> edit.action == Action.DELETE ? null : edit.document);
     }
     return List.copyOf(all.values());
+  }
+
+  /**
+   * Returns whether the edit is only examined, for {@code diff} or before {@code apply} changes
+   * anything. Its realm and histories may not exist yet.
+   */
+  public boolean isPreview() {
+    return basis.realms() != null;
+  }
+
+  /** Returns the realms that the edit finds. In a preview, they include the file's changes. */
+  public SecurityDirectory realms(SecurityDirectory present) {
+    return Objects.requireNonNullElse(basis.realms(), present);
+  }
+
+  /** Like {@link #realms}, for the documents of the edit's kind. */
+  public Collection<Document<T>> existing() {
+    return Collections.unmodifiableCollection(basis.documents().values());
   }
 
   /** Returns what was asked for. */

@@ -217,7 +217,6 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
 
   @Override
   public void commit(List<Edit<R>> edits, SecretStore.Writing writing) {
-    refuseConflicts(edits);
     bindings.commit(edits, writing);
     for (Edit<R> edit : edits) {
       if (edit.action() == Edit.Action.DELETE) {
@@ -227,8 +226,9 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
     }
   }
 
-  private void refuseConflicts(List<Edit<R>> edits) {
-    List<Document<R>> after = Edit.result(edits, documents.all());
+  @Override
+  public void verify(List<Edit<R>> edits) {
+    List<Document<R>> after = Edit.result(edits);
     for (Edit<R> edit : edits) {
       BrokerDriver.Conflict conflict = bridge.conflict(edit.document().content(), after);
       if (edit.action() == Edit.Action.LOAD && conflict != null) {
@@ -255,11 +255,11 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
               + kind.command()
               + " load' to apply the rule to the new realm)");
     }
-    BrokerDriver.Conflict conflict = bridge.conflict(rule, documents.all());
+    BrokerDriver.Conflict conflict = bridge.conflict(rule, edit.existing());
     if (call == null && conflict != null) { // A file must not keep the node from starting.
       edit.breaks("the order of messages, because " + conflict.reason());
     }
-    for (Document<R> other : documents.all()) {
+    for (Document<R> other : edit.existing()) {
       if (other.id().equals(rule.name()) && !other.realm().equals(rule.realm())) {
         throw AdminException.invalid(
             "the realm "

@@ -109,17 +109,6 @@ public final class Definitions {
         : names.stream().map(found.byName::get).toList();
   }
 
-  public synchronized int count(Uri realm) {
-    InRealm found = realms.get(realm);
-    return found == null ? 0 : found.byName.size();
-  }
-
-  public synchronized int count(Uri realm, Creator creator) {
-    InRealm found = realms.get(realm);
-    NavigableSet<String> names = found == null ? null : found.byCreator.get(creator);
-    return names == null ? 0 : names.size();
-  }
-
   /** Returns the name of a consumer that protects a procedure; null if there is none. */
   public @Nullable String protector(Uri realm, Uri procedure) {
     return protector(realm, procedure, _ -> true, "");
