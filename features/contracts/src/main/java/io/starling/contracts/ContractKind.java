@@ -3,6 +3,9 @@ package io.starling.contracts;
 import io.starling.contracts.model.Contract;
 import io.starling.contracts.model.ContractKeys;
 import io.starling.contracts.model.ContractReader;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentClaims;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import java.util.LinkedHashMap;
@@ -48,6 +51,14 @@ final class ContractKind implements DocumentKind<Contract> {
   @Override
   public Map<String, @Nullable Object> write(Contract contract) {
     return new LinkedHashMap<>(contract.document());
+  }
+
+  @Override
+  public Map<DocumentId, String> conflicts(List<Document<Contract>> documents) {
+    return DocumentClaims.conflicts(
+        this,
+        documents,
+        it -> ContractEdits.claims(it.content()).map(claim -> claim + " in " + it.realm()));
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.starling.policies;
 
 import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentClaims;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.router.policy.CallPolicy;
@@ -11,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The call policy as a kind of document. */
@@ -101,6 +104,17 @@ final class PolicyKind implements DocumentKind<PolicyKind.Stored> {
     keys.put("durable", true);
     keys.put(TASKS, tasks);
     return document.with(Reading.offline().parse(this, keys));
+  }
+
+  @Override
+  public Map<DocumentId, String> conflicts(List<Document<Stored>> documents) {
+    return DocumentClaims.conflicts(
+        this,
+        documents,
+        it -> {
+          CallPolicy policy = it.content().policy();
+          return Stream.of(policy.match().wireName() + " " + policy.uri() + " in " + it.realm());
+        });
   }
 
   @Override

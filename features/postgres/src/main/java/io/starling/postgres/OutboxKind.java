@@ -1,5 +1,8 @@
 package io.starling.postgres;
 
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentClaims;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.settings.Key;
@@ -9,6 +12,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Declares outboxes. An outbox is stored with its realm, and is deleted with it. */
@@ -87,6 +91,20 @@ final class OutboxKind implements DocumentKind<OutboxKeys> {
     Map<String, @Nullable Object> document = new LinkedHashMap<>(Spelling.export(outbox));
     document.remove("run_as_deleted", false);
     return document;
+  }
+
+  @Override
+  public Map<DocumentId, String> conflicts(List<Document<OutboxKeys>> documents) {
+    return DocumentClaims.conflicts(
+        this,
+        documents,
+        it ->
+            Stream.of(
+                "this name, " + it.id(),
+                "the table "
+                    + it.content().table()
+                    + " of the connection "
+                    + it.content().connection()));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.starling.gateway.specification.Specification;
 import io.starling.gateway.specification.SpecificationReader;
 import io.starling.gateway.specification.SpecificationReader.Surroundings;
 import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.kit.http.WebhookSignature;
@@ -155,6 +156,21 @@ final class ApiKind implements DocumentKind<Specification> {
   @Override
   public Map<String, @Nullable Object> write(Specification api) {
     return api.document().get();
+  }
+
+  @Override
+  public Map<DocumentId, String> conflicts(List<Document<Specification>> documents) {
+    PathClaims claims = new PathClaims();
+    Map<DocumentId, String> conflicts = new LinkedHashMap<>();
+    for (Document<Specification> api : documents) {
+      claims.add(api.content()).stream()
+          .findFirst()
+          .ifPresent(
+              taken ->
+                  conflicts.put(
+                      DocumentId.of(api), taken.told(io.starling.gateway.api.Scope.NODE)));
+    }
+    return conflicts;
   }
 
   @Override

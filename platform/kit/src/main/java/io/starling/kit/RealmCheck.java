@@ -2,6 +2,8 @@ package io.starling.kit;
 
 import io.starling.documents.InvalidDocumentException;
 import io.starling.documents.Problem;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.router.port.RealmSettings;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,14 +34,11 @@ public record RealmCheck(List<ConfigProblem> errors, List<ConfigProblem> warning
       checks.add(new RealmCheck(new ArrayList<>(), new ArrayList<>()));
       Map<String, Object> own = new LinkedHashMap<>();
       realm.forEach((key, value) -> own.compute(key, (_, _) -> value));
-      for (DocumentKind<?> kind : RealmFormat.kinds()) {
-        if (realm.containsKey(kind.section())) {
-          checks.getLast().checkDocuments(kind, own.remove(kind.section()));
-        }
-      }
+      RealmFormat.kinds().forEach(kind -> own.remove(kind.section()));
       Uri uri = Uri.of(String.valueOf(realm.get("uri")));
       documents.add(new RealmDocuments.Document(own, RealmSettings.lenient(uri)));
     }
+    RealmFormat.kinds().forEach(kind -> checkDocuments(kind, realms, checks));
     RealmDocuments.check(documents, remark -> add(checks, remark, true))
         .forEach(it -> add(checks, it, DEPENDS_ON_NODE.matcher(it.message()).matches()));
     return checks;
@@ -51,20 +51,47 @@ public record RealmCheck(List<ConfigProblem> errors, List<ConfigProblem> warning
         .add(new ConfigProblem(null, indexAndKey[1], problem.message()));
   }
 
-  private void checkDocuments(DocumentKind<?> kind, @Nullable Object documents) {
+  /** A later part of a file replaces an earlier part's document of the same realm and id. */
+  private static <T> void checkDocuments(
+      DocumentKind<T> kind, List<Map<String, @Nullable Object>> realms, List<RealmCheck> checks) {
+    record Listed<T>(Document<T> document, RealmCheck check, int index) {}
+    Map<DocumentId, Listed<T>> all = new LinkedHashMap<>();
+    for (int i = 0; i < realms.size(); i++) {
+      Map<String, @Nullable Object> realm = realms.get(i);
+      if (realm.containsKey(kind.section())) {
+        Uri uri = Uri.of(String.valueOf(realm.get("uri")));
+        int index = 0;
+        for (T content : checks.get(i).parse(kind, realm.get(kind.section()))) {
+          var document = new Document<>(kind.realm(content, uri), kind.id(content), content, false);
+          all.put(DocumentId.of(document), new Listed<>(document, checks.get(i), index++));
+        }
+      }
+    }
+    kind.conflicts(all.values().stream().map(Listed::document).toList())
+        .forEach(
+            (id, reason) -> {
+              Listed<T> listed = Objects.requireNonNull(all.get(id));
+              String key = kind.section() + "[" + listed.index + "]";
+              listed.check.errors.add(new ConfigProblem(null, key, reason));
+            });
+  }
+
+  /** Returns nothing if there are errors. */
+  private <T> List<T> parse(DocumentKind<T> kind, @Nullable Object documents) {
     if (!(documents instanceof List<?> list)) {
       errors.add(new ConfigProblem(null, kind.section(), "expected a list"));
     } else if (!list.isEmpty()) {
       try {
-        ParsedDocuments.offline(kind, list)
-            .warningProblems()
-            .forEach(it -> warnings.add(in(kind, it)));
+        ParsedDocuments<T> parsed = ParsedDocuments.offline(kind, list);
+        parsed.warningProblems().forEach(it -> warnings.add(in(kind, it)));
+        return parsed.contents();
       } catch (InvalidDocumentException e) {
         e.problems().forEach(it -> errors.add(in(kind, it)));
       } catch (IllegalArgumentException e) {
         errors.add(new ConfigProblem(null, kind.section(), String.valueOf(e.getMessage())));
       }
     }
+    return List.of();
   }
 
   private static ConfigProblem in(DocumentKind<?> kind, Problem problem) {

@@ -3,6 +3,9 @@ package io.starling.connectors.document;
 import io.starling.connectors.call.AttemptLog;
 import io.starling.documents.expression.MemoryLimit;
 import io.starling.documents.expression.Sizes;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentClaims;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.kit.http.OutboundPolicy;
@@ -131,6 +134,12 @@ public final class ConnectorKind implements DocumentKind<Connector> {
   @Override
   public List<String> columns() {
     return List.of("name", "base_url");
+  }
+
+  @Override
+  public Map<DocumentId, String> conflicts(List<Document<Connector>> documents) {
+    return DocumentClaims.conflicts(
+        this, documents, it -> it.content().uris().stream().map(uri -> uri + " in " + it.realm()));
   }
 
   @Override

@@ -140,6 +140,17 @@ public interface DocumentKind<T> {
     return Set.of();
   }
 
+  /**
+   * Finds the documents of a file that cannot exist together with an earlier one, without a node.
+   *
+   * @param documents can belong to different realms
+   * @return the reason for each
+   * @see DocumentClaims
+   */
+  default Map<DocumentId, String> conflicts(List<Document<T>> documents) {
+    return Map.of();
+  }
+
   /** Returns the ids that a name in a call can stand for. */
   default List<String> ids(String name) {
     return List.of(name);

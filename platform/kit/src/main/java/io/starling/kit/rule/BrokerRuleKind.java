@@ -1,13 +1,22 @@
 package io.starling.kit.rule;
 
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentClaims;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Declares a bridge's rules. A rule is stored with its realm, and is deleted with it. */
 public interface BrokerRuleKind<R extends BrokerRule> extends DocumentKind<R> {
+
+  @Override
+  default Map<DocumentId, String> conflicts(List<Document<R>> documents) {
+    return DocumentClaims.conflicts(this, documents, it -> Stream.of("this name, " + it.id()));
+  }
 
   @Override
   default String noun() {
