@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,13 +26,29 @@ import org.junit.jupiter.api.Test;
 @FullTier
 class RealmFilesTest extends NodeCommands {
 
+  private static final String API =
+      """
+      apis: [{id: %s, realm_uri: %s, versions: {"1": {base_path: /shop, paths: {/price:
+        {get: {action: {type: wamp_call, procedure: com.price}}}}}}}]
+      """;
+
   @Override
   protected CommandSet commands() {
     return AllCommands.SET;
   }
 
+  @Override
+  protected List<String> settings() {
+    return Stream.concat(super.settings().stream(), Stream.of("limits.store-per-realm=1MiB"))
+        .toList();
+  }
+
   private String realms(String... realms) throws IOException {
     return file("realms.yaml", String.join("\n---\n", realms)).toString();
+  }
+
+  private static String withApi(String realm) {
+    return "uri: " + realm + "\n" + API.formatted(realm, realm);
   }
 
   private void assertApplies(String... arguments) {
@@ -41,6 +59,19 @@ class RealmFilesTest extends NodeCommands {
 
     assertThat(apply.code()).as(apply.err()).isEqualTo(ExitCode.DONE);
     assertThat(diff.out()).as(diff.err()).isEqualTo(apply.out());
+  }
+
+  private void assertRefused(String error, String file) {
+    String before = done("export", "--secrets");
+    failed(error, "apply", file);
+    assertThat(done("export", "--secrets")).isEqualTo(before);
+    failed(error, "diff", file);
+  }
+
+  private void assertCheckFinds(String error, String file) {
+    CommandRun check = CommandRun.of(commands(), "realm", "check", file);
+    assertThat(check.err()).contains(error).containsPattern("realms.yaml:\\d+");
+    assertThat(check.code()).isNotEqualTo(ExitCode.DONE);
   }
 
   @Test
@@ -100,5 +131,66 @@ class RealmFilesTest extends NodeCommands {
   private boolean hasDeadLetter() {
     return done("consumer", "dead-letters", "list", "delivery", "billing", "--json")
         .contains("dead_letter_publication");
+  }
+
+  @Test
+  void twoRealmsOfAFileCannotClaimOnePath() throws IOException {
+    String file = realms(withApi("first"), withApi("second"));
+
+    assertRefused("the path /shop/price", file);
+    assertCheckFinds("the path /shop/price", file);
+  }
+
+  @Test
+  void aPathThatAnEarlierRealmGivesUpIsFree() throws IOException {
+    assertApplies(realms(withApi("first")));
+
+    assertRefused("the path /shop/price", realms(withApi("second")));
+    assertApplies("--prune", realms("{uri: first, apis: []}", withApi("second")));
+  }
+
+  @Test
+  void aRealmThatAFileDefinesTwiceIsCheckedAsAWhole() throws IOException {
+    String first =
+        "{uri: shop, users: [{username: ann}], event_history: [{uri: com.sold, durable: true}]}";
+    String second =
+        """
+        uri: shop
+        grants: [{roles: ann, permissions: [%s], uri: com., match: prefix}]
+        consumers: [{name: billing, topic: %s, procedure: com.bill, run_as: ann}]
+        """;
+    String all = "wamp.subscribe, wamp.call";
+
+    assertRefused("no durable history", realms(first, second.formatted(all, "com.other")));
+    assertRefused("no grant", realms(first, second.formatted("wamp.call", "com.sold")));
+    assertApplies(realms(first, second.formatted(all, "com.sold")));
+  }
+
+  @Test
+  void documentsThatExceedTheStoreQuotaChangeNothing() throws IOException {
+    String tools =
+        IntStream.range(0, 400)
+            .mapToObj(i -> "{procedure: com.p" + i + ", description: " + "x".repeat(4000) + "}")
+            .collect(Collectors.joining(", "));
+
+    assertRefused("store-per-realm", realms("{uri: shop, tools: [" + tools + "]}"));
+  }
+
+  @Test
+  void aUserWhoMayOnlyApplyChangesNothingEither() throws IOException {
+    String password = file("password", "open sesame\n").toString();
+    done("user", "add", "starling.master", "ci", "--password-file", password);
+    done(
+        "grant",
+        "create",
+        "starling.master",
+        "--role=ci",
+        "--permission=wamp.call",
+        "--uri=starling.realm.apply");
+    String file = realms("uri: first", "{uri: second, prototype_uri: missing}");
+
+    failed("missing", "apply", file, "--authid=ci", "--secret-file=" + password);
+
+    assertThat(done("realm", "list")).doesNotContain("first");
   }
 }

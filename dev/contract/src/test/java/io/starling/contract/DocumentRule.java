@@ -31,6 +31,8 @@ enum DocumentRule {
   KEEPS_PAUSE(DocumentRule::keepsPause),
   RELOADS(DocumentRule::reloads),
   EXPORTS(DocumentRule::exports),
+  APPLIES_ALL_OR_NOTHING(ApplyRules::allOrNothing),
+  DISCARDS_ONLY_BY_FORCE(ApplyRules::discardsOnlyByForce),
   RESTORES(DocumentRule::restores),
   HIDES_SECRETS(DocumentRule::hidesSecrets),
   INHERITS_NOTHING(DocumentRule::inheritsNothing),
