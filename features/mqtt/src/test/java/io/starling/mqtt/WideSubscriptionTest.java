@@ -24,6 +24,8 @@ import io.starling.security.model.Permission;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
 import io.starling.testing.FullTier;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -205,6 +207,22 @@ class WideSubscriptionTest {
     publishAll(2);
     assertThat(topicsOf(ann)).containsExactly("site/1/bob", "site/1/ann/temp", "site/2/ann");
     assertThat(broker.store().losses()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"m/a/#, 2", "m/a/#, 0", "$share/g/m/a/#, 2"})
+  void filterGainsItsParentTopicAfterAWiderGrant(String filter, int flags) {
+    Resource below = new Resource(Uri.of("m.a."), MatchPolicy.PREFIX);
+    broker.grant(
+        new Grant(new Role.OfUser("ann"), below, Grant.Effect.ALLOW, Set.of(Permission.SUBSCRIBE)));
+    TestClient ann = subscribed("ann", flags, filter);
+    TestClient publisher = broker.client(5).publish(2, 1, "m/a", "x").publish(2, 2, "m/a/b", "x");
+    assertThat(topicsOf(ann)).containsExactly("m/a/b");
+
+    broker.grant(allow("ann", "m/#"));
+    publisher.publish(2, 3, "m/a", "x");
+
+    assertThat(topicsOf(ann)).containsExactly("m/a");
   }
 
   @Test

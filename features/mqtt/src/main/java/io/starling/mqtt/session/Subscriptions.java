@@ -114,10 +114,13 @@ final class Subscriptions {
     return session.handle().filtersSubscription(pattern.uri(), pattern.match());
   }
 
-  /** Omits the parent topic at once if only that is refused, so that no refusal is reported. */
+  /**
+   * A filtered subscription follows later grants, so it is preferred. If the node refuses those,
+   * the parent topic is omitted at once, so that no refusal is reported.
+   */
   TopicFilter firstChoice(TopicFilter pattern) {
     TopicFilter narrower = secondChoice(pattern);
-    return narrower != null && isRefused(pattern) ? narrower : pattern;
+    return narrower != null && isRefused(pattern) && !isFiltered(pattern) ? narrower : pattern;
   }
 
   /**
