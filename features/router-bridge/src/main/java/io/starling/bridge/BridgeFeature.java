@@ -18,6 +18,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.history.Backlog;
+import io.starling.kit.history.SavedPosition;
 import io.starling.kit.http.ClientTls;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
@@ -142,6 +143,11 @@ public final class BridgeFeature implements Feature {
                 .asReader("bridge " + bridge.id(), events -> ledger.deleted(entry.uri(), events)));
       }
     }
+  }
+
+  @Override
+  public List<SavedPosition> savedPositions() {
+    return bridges.savedPositions();
   }
 
   @Override

@@ -20,6 +20,7 @@ import io.starling.kit.document.Edit;
 import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.history.Clearings;
+import io.starling.kit.history.SavedPosition;
 import io.starling.kit.job.Job;
 import io.starling.kit.job.JobReports;
 import io.starling.kit.job.JobRunner;
@@ -28,6 +29,7 @@ import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,11 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     @Override
     public void awaitEnd() {
       spans.forEach(Span::awaitEnd);
+    }
+
+    @Override
+    public void tick() {
+      spans.forEach(Span::tick);
     }
 
     @Override
@@ -104,6 +111,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
         new Span.Services(
             realms.directory(),
             messaging,
+            router::join,
             new Dialer(settings, messaging.outbound()),
             new RunIds(cluster, realms),
             new Places(realms),
@@ -257,6 +265,21 @@ final class Bridges implements DocumentHandler<StoredBridge> {
         .filter(span -> shared.continues(span.shared().remoteRealm()))
         .forEach(span -> positions.putAll(span.places()));
     return positions;
+  }
+
+  /** Returns the positions from which the outgoing entries would restart. */
+  List<SavedPosition> savedPositions() {
+    List<SavedPosition> all = new ArrayList<>();
+    for (Document<StoredBridge> bridge : documents.all()) {
+      for (SpanDocument shared : bridge.content().bridge().realms()) {
+        if (serves(bridge, shared.realm())) {
+          backlogs(shared, services.places().of(bridge.content(), shared))
+              .values()
+              .forEach(backlog -> all.add(backlog.positionIn(shared.realm())));
+        }
+      }
+    }
+    return all;
   }
 
   /** Returns the backlogs of the outgoing entries that a local history stores. */

@@ -6,6 +6,7 @@ import io.starling.bridge.crossing.Crossings;
 import io.starling.bridge.crossing.DeadLetters;
 import io.starling.bridge.crossing.End;
 import io.starling.bridge.crossing.EventCrossing;
+import io.starling.bridge.crossing.Progress;
 import io.starling.bridge.crossing.RunIds;
 import io.starling.bridge.crossing.Way;
 import io.starling.bridge.document.BridgeDocument;
@@ -16,11 +17,13 @@ import io.starling.bridge.document.Share;
 import io.starling.bridge.document.SpanDocument;
 import io.starling.bridge.document.SpanId;
 import io.starling.bridge.document.StoredBridge;
+import io.starling.client.SessionInfo;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.kit.Messaging;
 import io.starling.kit.delivery.BacklogWindow;
 import io.starling.kit.document.RealmBindings;
+import io.starling.kit.history.Backlog;
 import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.history.Clearings;
 import io.starling.kit.history.DurableHistories;
@@ -29,9 +32,11 @@ import io.starling.kit.report.Evidence;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Status;
 import io.starling.kit.secret.SecretMask;
+import io.starling.router.Router;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.MemoryHolder;
+import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.settings.UrlSecrets;
@@ -43,6 +48,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -51,6 +57,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,10 +80,14 @@ final class Span {
   /** After an outage of this length, the remote side is tried less often. */
   private static final Duration LONG_OUTAGE = Duration.ofMinutes(10);
 
+  /** How often a quiet entry passes other events, unless its history refuses publications. */
+  private static final Duration IDLE_PERIOD = Duration.ofMinutes(1);
+
   /** What all spans of a node use. */
   record Services(
       SecurityDirectory directory,
       Messaging messaging,
+      Supplier<Router> router,
       Dialer dialer,
       RunIds runs,
       Places places,
@@ -108,6 +119,14 @@ final class Span {
   private volatile Crossings crossings = new Crossings();
 
   private volatile boolean isConnected;
+
+  /** The local session of the current or the latest connection. */
+  private volatile @Nullable SessionInfo localSession;
+
+  /** The latest search for {@link IdleProgress}, and its time. Confined to the job's thread. */
+  private CompletableFuture<?> idleSearch = CompletableFuture.completedFuture(true);
+
+  private long idleSearchNanos = System.nanoTime();
 
   /** When the connection was opened or lost. */
   private volatile Instant since = Instant.now();
@@ -154,6 +173,31 @@ final class Span {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Lets the outgoing entries pass the events that they do not forward. */
+  void tick() {
+    Realm realm = directory.realm(shared.realm());
+    if (realm == null || !idleSearch.isDone() || detachment() != null) {
+      return;
+    }
+    boolean isDue = System.nanoTime() - idleSearchNanos >= IDLE_PERIOD.toNanos();
+    idleSearchNanos = isDue ? System.nanoTime() : idleSearchNanos;
+    idleSearch =
+        CompletableFuture.allOf(
+            DurableEntry.allOf(shared).stream()
+                .filter(entry -> entry.direction() == Direction.OUT)
+                .filter(it -> isDue || DurableHistories.mayRefuse(realm, it.match(), it.source()))
+                .map(this::passOtherEvents)
+                .toArray(CompletableFuture[]::new));
+  }
+
+  private CompletableFuture<?> passOtherEvents(DurableEntry entry) {
+    Progress progress = positions.of(entry);
+    String from = Objects.requireNonNull(progress.place());
+    Backlog backlog =
+        Backlog.of(services.router(), shared.realm(), entry.match(), entry.source(), from);
+    return IdleProgress.advance(progress, from, backlog, isConnected ? localSession : null);
   }
 
   private static Backoff.Retries retries(Duration first, Duration longest) {
@@ -230,6 +274,7 @@ final class Span {
       outage.stop();
       all.begin();
       crossings = all;
+      localSession = here.session().orElse(null);
       connected();
       ledger.sampleRate();
       CountDownLatch ended = new CountDownLatch(1);

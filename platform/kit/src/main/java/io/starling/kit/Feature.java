@@ -4,6 +4,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.history.SavedPosition;
 import io.starling.kit.http.ClientTls;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
@@ -99,6 +100,11 @@ public interface Feature extends AutoCloseable {
 
   /** Returns what reads a realm's durable histories from a saved position. */
   default List<HistoryReader> historyReaders(Uri realm) {
+    return List.of();
+  }
+
+  /** Returns the positions of the feature's durable outgoing entries. It must not block. */
+  default List<SavedPosition> savedPositions() {
     return List.of();
   }
 

@@ -1,6 +1,7 @@
 package io.starling.kit;
 
 import io.starling.administration.HistoryReader;
+import io.starling.kit.history.SavedPosition;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,9 @@ public interface OtherFeatures {
 
   /** Returns the readers of a realm's durable histories in all features, once they are open. */
   List<HistoryReader> historyReaders(Uri realm);
+
+  /** Returns the {@linkplain Feature#savedPositions saved positions} of all features. */
+  List<SavedPosition> savedPositions();
 
   /** Reports a new or edited reader, so that its losses are counted if it has no history. */
   void historyReadersChanged(Uri realm);

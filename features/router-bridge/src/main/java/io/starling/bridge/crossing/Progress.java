@@ -11,9 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Progress {
 
+  /** There is nothing to forward between two positions. */
+  private record Shortcut(String from, String to) {}
+
   private final long begunNanos = System.nanoTime();
   private final @Nullable String start;
   private @Nullable Outbox<?, String> outbox;
+  private @Nullable Shortcut shortcut;
 
   /**
    * Starts at a position or a time.
@@ -26,7 +30,20 @@ public final class Progress {
 
   /** Returns the position; null while it is not known. */
   public synchronized @Nullable String place() {
+    String reached = reached();
+    return shortcut != null && shortcut.from.equals(reached) ? shortcut.to : reached;
+  }
+
+  private @Nullable String reached() {
     return outbox == null ? start : outbox.position();
+  }
+
+  /** Moves past events that the entry does not forward, unless it has left the first position. */
+  public synchronized void pass(String from, String to) {
+    String reached = reached();
+    if (reached != null && from.equals(place())) {
+      shortcut = new Shortcut(reached, to);
+    }
   }
 
   /**

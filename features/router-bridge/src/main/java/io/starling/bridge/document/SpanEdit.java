@@ -1,9 +1,8 @@
 package io.starling.bridge.document;
 
-import io.starling.router.history.api.Place;
+import io.starling.kit.history.SavedPosition;
 import io.starling.router.history.api.Start;
 import io.starling.wamp.uri.Uri;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,14 +63,8 @@ public record SpanEdit(
   }
 
   private static String earlier(String one, String other) {
-    return place(one).earliest(place(other)).text();
-  }
-
-  private static Place place(String position) {
-    return switch (Start.of(position)) {
-      case Start.After(Place place) -> place;
-      case Start.Since(Instant time) -> Place.at(time.toEpochMilli());
-      case null, default -> Place.START;
-    };
+    return SavedPosition.placeOf(Start.of(one))
+        .earliest(SavedPosition.placeOf(Start.of(other)))
+        .text();
   }
 }

@@ -127,6 +127,11 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
     return count(_ -> true, PATIENCE);
   }
 
+  /** Returns where this backlog of a realm starts. */
+  public SavedPosition positionIn(Uri realm) {
+    return new SavedPosition(realm, match, topic, SavedPosition.placeOf(start));
+  }
+
   /**
    * Returns this backlog as a dependent of its history, which then cannot be deleted by accident.
    *
@@ -145,6 +150,11 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
       History history,
       Consumer<Deleted> deleted)
       implements HistoryReader {
+
+    @Override
+    public boolean isAwaited() {
+      return true;
+    }
 
     @Override
     public boolean countsRealmDeletion() {

@@ -22,6 +22,13 @@ public final class DurableHistories {
             .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, Uri.of(uri)));
   }
 
+  /** Returns whether a history with {@code full: refuse} stores all topics of a pattern. */
+  public static boolean mayRefuse(Realm realm, MatchPolicy match, Uri uri) {
+    return realm.definition().histories().durable().stream()
+        .filter(each -> each.full() == HistorySettings.Full.REFUSE)
+        .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, uri));
+  }
+
   /** Returns false if no durable history stores any topic that matches a pattern. */
   public static boolean mayStoreAny(@Nullable Realm realm, MatchPolicy match, Uri uri) {
     String wanted = TopicMatch.beginning(match, uri).text();

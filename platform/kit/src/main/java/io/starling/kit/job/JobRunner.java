@@ -236,7 +236,12 @@ public final class JobRunner<T, J extends Job> {
   /** Returns the latest checkpoint that this node knows for a document. */
   public Map<String, String> checkpoint(Document<T> document) {
     J job = job(document);
-    return job == null ? savedCheckpoint(key(document)).values() : job.checkpoint();
+    return job == null ? savedCheckpoint(document) : job.checkpoint();
+  }
+
+  /** Returns the checkpoint from which a document's job would restart. */
+  public Map<String, String> savedCheckpoint(Document<T> document) {
+    return savedCheckpoint(key(document)).values();
   }
 
   /** Returns the latest checkpoint of the oldest origin, or an empty one that starts an origin. */

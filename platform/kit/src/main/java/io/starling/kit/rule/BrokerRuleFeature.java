@@ -11,6 +11,7 @@ import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.history.Pending;
+import io.starling.kit.history.SavedPosition;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
@@ -113,6 +114,17 @@ public final class BrokerRuleFeature<R extends BrokerRule> implements Feature {
                 .backlog(rule.content(), entry, rules.runner().checkpoint(rule))
                 .asReader(kind + " " + rule.id(), deleted -> countDeleted(rule, deleted)));
       }
+    }
+    return all;
+  }
+
+  @Override
+  public List<SavedPosition> savedPositions() {
+    List<SavedPosition> all = new ArrayList<>();
+    for (Document<R> rule : rules.documents().all()) {
+      rules
+          .backlogs(rule.content(), rules.runner().savedCheckpoint(rule))
+          .forEach(backlog -> all.add(backlog.positionIn(rule.realm())));
     }
     return all;
   }

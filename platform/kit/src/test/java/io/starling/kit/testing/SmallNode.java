@@ -24,6 +24,7 @@ import io.starling.kit.RealmStore;
 import io.starling.kit.admin.AdminApi;
 import io.starling.kit.admin.ConsoleLogins;
 import io.starling.kit.document.DocumentContext;
+import io.starling.kit.history.SavedPosition;
 import io.starling.kit.http.CurrentSettings;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.http.OutboundSettings;
@@ -587,6 +588,11 @@ public final class SmallNode
   @Override
   public List<String> reservedPaths() {
     return List.of();
+  }
+
+  @Override
+  public List<SavedPosition> savedPositions() {
+    return feature.savedPositions();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.history.SavedPosition;
 import io.starling.kit.http.ClientTls;
 import io.starling.kit.job.StopSteps;
 import io.starling.kit.report.Status;
@@ -93,6 +94,11 @@ public final class Features implements Feature {
   @Override
   public Explainer explainer() {
     return all.stream().map(Feature::explainer).reduce(Explainer.NONE, Explainer::and);
+  }
+
+  @Override
+  public List<SavedPosition> savedPositions() {
+    return all.stream().flatMap(feature -> feature.savedPositions().stream()).toList();
   }
 
   @Override

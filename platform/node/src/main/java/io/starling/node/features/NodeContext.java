@@ -23,6 +23,7 @@ import io.starling.kit.data.ClusterIdentity;
 import io.starling.kit.data.StoredData;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentContext;
+import io.starling.kit.history.SavedPosition;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.ClusterReport;
 import io.starling.kit.secret.NamedSecrets;
@@ -132,6 +133,11 @@ public record NodeContext(
   @Override
   public Extensions extensions() {
     return features.extensions();
+  }
+
+  @Override
+  public List<SavedPosition> savedPositions() {
+    return features.savedPositions();
   }
 
   @Override
