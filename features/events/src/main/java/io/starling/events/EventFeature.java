@@ -5,6 +5,7 @@ import io.starling.administration.Explainer;
 import io.starling.administration.backup.EventArchive;
 import io.starling.events.EventStorage.Name;
 import io.starling.events.backup.EventBackup;
+import io.starling.events.consumer.ConsumerFeature;
 import io.starling.events.erasure.EraseProcedure;
 import io.starling.events.erasure.Eraser;
 import io.starling.events.reading.ReadProcedure;
@@ -44,7 +45,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -74,20 +74,14 @@ public final class EventFeature implements Feature, StoredData {
   private final RecoverableHistories recoverable;
   private final CompletableFuture<Router> started = new CompletableFuture<>();
 
-  /**
-   * Makes the feature of a node, and reads the retained events.
-   *
-   * @param readers see {@link HistoryContext#readers}
-   */
+  /** Makes the feature of a node, and reads the retained events. */
   public EventFeature(
-      EventSettings settings,
-      FeatureContext node,
-      Path folder,
-      Function<Name, List<Place>> readers) {
+      EventSettings settings, FeatureContext node, Path folder, ConsumerFeature consumers) {
     this.node = node;
     this.directory = node.realms().directory();
     this.eraser = new Eraser(node.realms().secrets());
     this.erasures = node.reports().add("history.erasures", _ -> eraser.report());
+    BridgePositions bridges = new BridgePositions(directory, node.features());
     HistoryRemovals removals = new HistoryRemovals(node.realms().secrets());
     this.storage =
         new EventStorage(
@@ -118,7 +112,12 @@ public final class EventFeature implements Feature, StoredData {
 
               @Override
               public List<Place> readers(Name history) {
-                return readers.apply(history);
+                return bridges.addedTo(consumers.places(history), history);
+              }
+
+              @Override
+              public List<Place> deadLetters(Name history) {
+                return consumers.deadLetters(history);
               }
 
               @Override

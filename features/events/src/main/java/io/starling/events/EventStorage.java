@@ -72,6 +72,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
    * What a history gets from the storage when it is opened.
    *
    * @param readers see {@link HistoryContext#readers}
+   * @param deadLetters see {@link HistoryContext#deadLetters}
    * @param lateEvents inspects the events of older generations
    */
   record OpenHistory(
@@ -81,6 +82,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
       ReplicatedLog.Setup setup,
       HistoryNetwork network,
       Supplier<List<Place>> readers,
+      Supplier<List<Place>> deadLetters,
       Generations.Inspection lateEvents) {}
 
   private final HistoryFolders folders;
@@ -167,6 +169,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
         setup,
         network,
         () -> context.readers(name),
+        () -> context.deadLetters(name),
         removed.lateEventsOf(name));
   }
 
@@ -354,12 +357,12 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     return missing;
   }
 
-  /** Returns the histories that refuse publications until consumers have done more. */
+  /** Returns the histories that refuse publications until their readers have caught up. */
   public Map<String, String> full() {
     return those(
         history -> history.log().isFull(),
-        "the history is full of events that a consumer has not processed yet, so publications are"
-            + " refused; let the consumer catch up, or raise the history's limits");
+        "the history is full of events that a consumer or bridge still needs, so publications are"
+            + " refused; let it catch up, or raise the history's limits");
   }
 
   private Map<String, String> those(Predicate<DurableHistory> which, String reason) {

@@ -40,8 +40,13 @@ public interface HistoryContext {
     return Redaction.NONE;
   }
 
-  /** Returns the places behind which consumers have yet to do the events of a history. */
+  /** Returns the saved positions of the consumers and bridges that read a history. */
   default List<Place> readers(Name history) {
+    return List.of();
+  }
+
+  /** Returns the positions before the dead letters that consumers keep in a history. */
+  default List<Place> deadLetters(Name history) {
     return List.of();
   }
 

@@ -20,6 +20,7 @@ import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
 import io.starling.store.log.JournalEntry;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -37,7 +38,7 @@ final class HistoryWriter implements LogUser<Entry> {
 
   private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
 
-  /** Keeps the events that consumers have not processed. */
+  /** Keeps the events that follow some positions. */
   private record Unprocessed(List<Place> positions) implements RetentionHold {
 
     @Override
@@ -50,6 +51,9 @@ final class HistoryWriter implements LogUser<Entry> {
     }
   }
 
+  /** The hold against expiry, and the second in which it was made. */
+  private record ExpiryHold(long second, RetentionHold hold) {}
+
   private final EventStorage.OpenHistory history;
   private final EventWork work;
   private final ReplicatedLog<Entry> log;
@@ -61,6 +65,7 @@ final class HistoryWriter implements LogUser<Entry> {
   private volatile HistorySettings settings;
   private volatile Stamps stamps;
   private volatile boolean hasEnded;
+  private volatile @Nullable ExpiryHold expiryHold;
 
   /** The own log after whose events the stamps continue. */
   private volatile @Nullable LocalLog resumed;
@@ -99,7 +104,7 @@ final class HistoryWriter implements LogUser<Entry> {
           case ASYNC -> ZoneRule.ASYNC;
         };
     return new LogPolicy(
-        settings.events(), settings.bytes(), settings.time(), settings.copies(), isStrict, zones);
+        settings.events(), settings.bytes(), settings.ageMax(), settings.copies(), isStrict, zones);
   }
 
   ReplicatedLog<Entry> log() {
@@ -240,6 +245,23 @@ final class HistoryWriter implements LogUser<Entry> {
     return settings.full() == Full.REFUSE
         ? new Unprocessed(history.readers().get())
         : RetentionHold.NONE;
+  }
+
+  /** Every write asks, and evaluating thousands of positions each time would slow it down. */
+  @Override
+  public RetentionHold expiryHold() {
+    if (settings.time() != null) {
+      return RetentionHold.NONE;
+    }
+    long second = work.unixMillis() / 1000;
+    ExpiryHold known = expiryHold;
+    if (known == null || known.second != second) {
+      List<Place> positions = new ArrayList<>(history.readers().get());
+      positions.addAll(history.deadLetters().get());
+      known = new ExpiryHold(second, new Unprocessed(positions));
+      expiryHold = known;
+    }
+    return known.hold;
   }
 
   /** Later events of this node follow those that another node has sent. */

@@ -72,6 +72,7 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
   private volatile boolean isHolding;
   private final List<Runnable> held = new CopyOnWriteArrayList<>();
   private volatile List<Place> readers = List.of();
+  private volatile List<Place> deadLetters = List.of();
   private int incarnation;
   private long generation;
   private String counted = "";
@@ -278,6 +279,15 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
 
   void readersAreAt(Place... places) {
     readers = List.of(places);
+  }
+
+  void deadLettersAreAfter(Place... places) {
+    deadLetters = List.of(places);
+  }
+
+  @Override
+  public List<Place> deadLetters(EventStorage.Name history) {
+    return deadLetters;
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Histories;
+import io.starling.settings.TextForm;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -86,6 +87,28 @@ final class HistoryDependents {
       }
     }
     return effects;
+  }
+
+  /** Refuses a {@code time} that evicts a reader's events before they are due. */
+  void checkDelays(HistorySettings changed) {
+    for (HistoryReader reader : readers) {
+      if (changed.durable()
+          && changed.expiresWithin(reader.delay())
+          && isInHistory(reader, changed)) {
+        throw AdminException.invalid(
+            "time: events would expire after "
+                + TextForm.format(changed.ageMax())
+                + ", before the delay of "
+                + reader.label()
+                + " ends; set a longer time or 'full: refuse', or shorten the delay");
+      }
+    }
+  }
+
+  /** Returns whether a reader uses a history, or will once that exists. */
+  private boolean isInHistory(HistoryReader reader, HistorySettings history) {
+    HistorySettings own = position(reader).historyAmong(durable, reader.match(), reader.topic());
+    return own == null ? covers(history, reader) : name(own).equals(name(history));
   }
 
   /**
@@ -182,9 +205,7 @@ final class HistoryDependents {
         .toList();
   }
 
-  /**
-   * Warns of the consumers that a history with {@code full: refuse} covers but does not protect.
-   */
+  /** Warns of the readers that a history with {@code full: refuse} covers but does not protect. */
   void warnOfUnprotected(AdminCall call, HistorySettings history) {
     for (HistoryReader reader : readers) {
       HistorySettings own = position(reader).historyAmong(durable, reader.match(), reader.topic());
@@ -198,7 +219,7 @@ final class HistoryDependents {
                 + reader.label()
                 + ", which reads the history "
                 + name(own)
-                + "; set 'full: refuse' there too, or move the consumer with 'starling"
+                + "; set 'full: refuse' there too, or move a consumer with 'starling"
                 + " consumer seek'");
       }
     }

@@ -38,7 +38,7 @@ final class HistoryProcedures {
   private static final String SETTINGS_SHAPE =
       """
       HistorySettings {
-        uri: string, match: string, events: integer, size: string | integer, time: string,
+        uri: string, match: string, events: integer, size: string | integer, time?: string,
         durable?: boolean, copies?: integer, copies_missing?: string, full?: string,
         zone_replication?: string
       }
@@ -99,6 +99,7 @@ final class HistoryProcedures {
     // A call of its own, so that the document's warnings are not reported twice.
     AdminCall trial = new AdminCall(call.call(), call.realm(), List.of(call.dict(0)));
     HistorySettings requested = context.documents(trial, call.realm()).history(trial.dict(0));
+    dependents(call).checkDelays(requested);
     Losses losses =
         guard.ofKeeping(call.realm(), call.realm().definition().histories().with(requested));
     losses.requireForce(call);

@@ -6,6 +6,7 @@ import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -53,6 +54,11 @@ public interface HistoryReader {
   /** Returns whether it has already processed an event that follows {@link #start}. */
   default boolean hasProcessed(PlacedEvent event) {
     return false;
+  }
+
+  /** Returns how long after its publication it processes an event. */
+  default Duration delay() {
+    return Duration.ZERO;
   }
 
   /** Returns whether a history with {@code full: refuse} keeps its unread events. */

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A topic or pattern whose events a realm remembers (WAMP, "Event History"), and how many of them.
@@ -23,12 +24,12 @@ import java.util.TreeMap;
  * @param events the most events; zero for what is usual, which is no bound on disk
  * @param bytes the most bytes that they take; an event that alone takes more is not remembered in
  *     memory; zero in the constructor for what is usual
- * @param time how long an event is remembered, zero for no limit; null in the constructor for what
- *     is usual
+ * @param time how long an event is remembered, zero for no limit; null for the default of a durable
+ *     history, which is {@link #TIME_ON_DISK} and spares the events that its readers need
  * @param durable whether the events are on disk, and outlive the node
  * @param copies the number of nodes that shall have each event on disk
  * @param copiesMissing what becomes of publications while fewer nodes can have them
- * @param full what gives way at a bound while consumers have yet to do the oldest events
+ * @param full what gives way at a bound while consumers or bridges need the oldest events
  * @param zoneReplication whether an acknowledgement waits for a replica in another zone
  */
 public record HistorySettings(
@@ -57,8 +58,10 @@ public record HistorySettings(
             min = "1s",
             max = "3650d",
             zero = "forever",
-            doc = "Maximum age of a stored event.")
-        Duration time,
+            doc =
+                "Maximum age of a stored event. The default spares the events that a consumer or"
+                    + " bridge still needs.")
+        @Nullable Duration time,
     @Key(
             fallback = "false",
             doc =
@@ -84,7 +87,7 @@ public record HistorySettings(
             fallback = "drop_oldest",
             doc =
                 "If `durable`, what to do when the history is full of events that"
-                    + " consumers have not processed: evict the oldest, or refuse new"
+                    + " consumers or bridges still need: evict the oldest, or refuse new"
                     + " publications.")
         Full full,
     @Key(
@@ -105,7 +108,7 @@ public record HistorySettings(
     REFUSE
   }
 
-  /** What gives way when a history is full of events that consumers have yet to do. */
+  /** What gives way when a history is full of events that consumers or bridges need. */
   public enum Full {
     /** The oldest events; consumers count them as missed. */
     DROP_OLDEST,
@@ -128,13 +131,14 @@ public record HistorySettings(
     ASYNC
   }
 
+  /** The maximum age in a durable history without {@link #time}. */
+  public static final Duration TIME_ON_DISK = Duration.ofDays(7);
+
   private static final int EVENTS_IN_MEMORY = 10_000;
   private static final long BYTES_IN_MEMORY = 16 << 20;
   private static final long BYTES_ON_DISK = 1 << 30;
-  private static final Duration TIME_ON_DISK = Duration.ofDays(7);
 
   /** Sets what is usual, and checks the bounds. */
-  @SuppressWarnings({"ConstantValue", "NullAway"}) // The time is null when it was not written.
   public HistorySettings {
     if (events == 0 && !durable) {
       events = EVENTS_IN_MEMORY;
@@ -148,10 +152,10 @@ public record HistorySettings(
     if (bytes == 0) {
       bytes = durable ? BYTES_ON_DISK : BYTES_IN_MEMORY;
     }
-    if (time == null) {
-      time = durable ? TIME_ON_DISK : Duration.ZERO;
+    if (time == null && !durable) {
+      time = Duration.ZERO;
     }
-    if (events < 0 || bytes < 1 || time.isNegative()) {
+    if (events < 0 || bytes < 1 || (time != null && time.isNegative())) {
       throw new IllegalArgumentException("history of " + uri + ": each limit must be positive");
     }
   }
@@ -162,7 +166,7 @@ public record HistorySettings(
       Uri uri,
       int events,
       long bytes,
-      Duration time,
+      @Nullable Duration time,
       boolean durable,
       int copies,
       MissingCopies copiesMissing,
@@ -186,7 +190,7 @@ public record HistorySettings(
       Uri uri,
       int events,
       long bytes,
-      Duration time,
+      @Nullable Duration time,
       boolean durable,
       int copies,
       MissingCopies copiesMissing) {
@@ -196,6 +200,22 @@ public record HistorySettings(
   /** Remembers events in memory. */
   public HistorySettings(MatchPolicy match, Uri uri, int events, long bytes, Duration time) {
     this(match, uri, events, bytes, time, false, 1, MissingCopies.ACCEPT);
+  }
+
+  /** Returns the age at which an event expires; zero for never. */
+  public Duration ageMax() {
+    return time == null ? TIME_ON_DISK : time;
+  }
+
+  /** Returns these settings with the {@link #ageMax} as an explicit time. */
+  public HistorySettings withExplicitTime() {
+    return new HistorySettings(
+        match, uri, events, bytes, ageMax(), durable, copies, copiesMissing, full, zoneReplication);
+  }
+
+  /** Returns whether an event expires before a consumer with this delay can process it. */
+  public boolean expiresWithin(Duration delay) {
+    return time != null && !time.isZero() && full != Full.REFUSE && delay.compareTo(time) >= 0;
   }
 
   /** Refuses topics to which no client can publish, and a zone rule that cannot be met. */

@@ -46,6 +46,9 @@ public final class RoutingDocument {
   private static final String FULL = "full";
   private static final String ZONE_REPLICATION = "zone_replication";
 
+  /** Distinguishes a {@code time} that was set from the default, if both have the same value. */
+  private static final String EXPLICIT_TIME = "explicit_time";
+
   private RoutingDocument() {}
 
   /** Writes settings. */
@@ -130,8 +133,11 @@ public final class RoutingDocument {
     form.put("uri", history.uri().text());
     form.put("events", history.events());
     form.put("size", history.bytes());
-    form.put("time", history.time().toMillis());
+    form.put("time", history.ageMax().toMillis());
     if (history.durable()) {
+      if (HistorySettings.TIME_ON_DISK.equals(history.time())) {
+        form.put(EXPLICIT_TIME, true);
+      }
       form.put("durable", true);
       form.put(COPIES, history.copies());
       form.put(COPIES_MISSING, text(history.copiesMissing()));
@@ -180,13 +186,17 @@ public final class RoutingDocument {
    */
   public static HistorySettings history(Map<?, ?> stored) {
     Map<?, ?> form = DisguisedValues.plainHistory(stored);
+    boolean isDurable = Boolean.TRUE.equals(form.get("durable"));
+    Duration time = Duration.ofMillis(number(form, "time"));
+    boolean isDefaultTime =
+        isDurable && time.equals(HistorySettings.TIME_ON_DISK) && !form.containsKey(EXPLICIT_TIME);
     return new HistorySettings(
         Objects.requireNonNull(MatchPolicy.of(String.valueOf(form.get("match")))),
         Uri.of(String.valueOf(form.get("uri"))),
         Math.toIntExact(number(form, "events")),
         number(form, "size"),
-        Duration.ofMillis(number(form, "time")),
-        Boolean.TRUE.equals(form.get("durable")),
+        isDefaultTime ? null : time,
+        isDurable,
         form.containsKey(COPIES) ? Math.toIntExact(number(form, COPIES)) : 1,
         form.containsKey(COPIES_MISSING)
             ? constant(MissingCopies.class, form, COPIES_MISSING)

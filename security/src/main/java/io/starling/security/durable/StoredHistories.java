@@ -132,11 +132,22 @@ final class StoredHistories {
               HistorySettings history = said.get(name);
               if (history == null) {
                 all.remove(name);
+              } else if (onlySetsTime(history, own.get(name))
+                  || onlySetsTime(history, edit.get(name))) {
+                all.computeIfPresent(name, (_, stored) -> stored.withExplicitTime());
               } else {
                 all.put(name, history);
               }
             });
     return List.copyOf(all.values());
+  }
+
+  /**
+   * A note can lack the mark of an explicit time that equals the default. That difference must not
+   * undo what was changed at run time.
+   */
+  private static boolean onlySetsTime(HistorySettings declared, @Nullable HistorySettings noted) {
+    return noted != null && declared.equals(noted.withExplicitTime());
   }
 
   private static Map<String, HistorySettings> noted(@Nullable Entry note) {

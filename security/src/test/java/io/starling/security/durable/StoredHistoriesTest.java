@@ -3,6 +3,7 @@ package io.starling.security.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
@@ -138,6 +139,11 @@ class StoredHistoriesTest {
     return new HistorySettings(MatchPolicy.EXACT, Uri.of(uri), events, 1 << 20, Duration.ZERO);
   }
 
+  private static HistorySettings durable(int events) {
+    return new HistorySettings(
+        MatchPolicy.EXACT, Uri.of("d"), events, 0, null, true, 2, MissingCopies.ACCEPT);
+  }
+
   /** Makes a realm on both nodes. */
   private void makeShop(HistorySettings... histories) {
     here.durable.run(
@@ -221,6 +227,18 @@ class StoredHistoriesTest {
     here.restartWith(history("a", 1), history("b", 1));
 
     assertBothHave(history("a", 2), history("c", 1));
+  }
+
+  @Test
+  void aTimeThatEqualsTheDefaultStaysExplicitAndUndoesNothingElse() throws IOException {
+    here.restartWith(durable(1));
+    assertBothHave(durable(1));
+    here.set(durable(2));
+
+    here.restartWith(durable(1).withExplicitTime());
+
+    assertBothHave(durable(2).withExplicitTime());
+    assertThat(RoutingDocument.history(durable(1))).containsEntry("time", 604_800_000L);
   }
 
   @Test

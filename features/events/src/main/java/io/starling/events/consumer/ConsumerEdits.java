@@ -7,6 +7,7 @@ import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.CreatorRights;
 import io.starling.events.consumer.definition.Definition;
 import io.starling.events.consumer.definition.Definition.Creator;
+import io.starling.events.consumer.progress.Acknowledged;
 import io.starling.events.consumer.progress.Letters;
 import io.starling.events.consumer.progress.Missed;
 import io.starling.events.consumer.running.Consumers;
@@ -16,12 +17,17 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.Edit;
 import io.starling.kit.report.Subject;
+import io.starling.router.history.api.Place;
 import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistorySettings;
 import io.starling.security.authorization.DirectoryAuthorizer;
+import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
+import io.starling.settings.TextForm;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -224,14 +230,37 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     }
     try {
       starts.requireHistory(realm, document.match(), document.topic());
+      checkDelay(edit, document);
       if (deadLetter != null) {
         starts.requireHistory(realm, MatchPolicy.EXACT, deadLetter);
       }
-    } catch (AdminException missing) {
+    } catch (AdminException unfit) {
       if (edit.call() != null) {
-        throw missing;
+        throw unfit;
       }
-      edit.warn(String.valueOf(missing.getMessage()));
+      edit.warn(String.valueOf(unfit.getMessage()));
+    }
+  }
+
+  private void checkDelay(Edit<Definition> edit, ConsumerDocument document) {
+    Duration delay = document.delay();
+    Realm realm = edit.realms(directory).realm(edit.document().realm());
+    if (delay == null || realm == null) {
+      return;
+    }
+    Acknowledged done = edit.before() == null ? null : consumers.processed(edit.before().content());
+    HistorySettings history =
+        (done == null ? Place.START : done.place())
+            .historyAmong(
+                realm.definition().histories().durable(), document.match(), document.topic());
+    if (history != null && history.expiresWithin(delay)) {
+      throw AdminException.invalid(
+          "delay: the history "
+              + history.uri()
+              + " evicts events after "
+              + TextForm.format(history.ageMax())
+              + ", before they are due; shorten the delay, or give the history a longer time or"
+              + " 'full: refuse'");
     }
   }
 

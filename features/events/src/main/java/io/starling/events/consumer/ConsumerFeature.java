@@ -51,9 +51,14 @@ public final class ConsumerFeature implements Feature {
     documents.open();
   }
 
-  /** Returns the places behind which consumers have yet to do the events of a history. */
+  /** Returns the positions after which a history's consumers have unprocessed events. */
   public List<Place> places(Name history) {
     return consumers.unread().places(history);
+  }
+
+  /** Returns the positions after which a history has dead letters that can still be replayed. */
+  public List<Place> deadLetters(Name history) {
+    return consumers.unread().deadLetters(history);
   }
 
   @Override

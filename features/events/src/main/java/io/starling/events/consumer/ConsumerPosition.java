@@ -14,8 +14,10 @@ import io.starling.router.history.api.Start;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +75,11 @@ record ConsumerPosition(Consumers consumers, Definition definition, @Nullable Ac
   @Override
   public boolean hasProcessed(PlacedEvent event) {
     return done != null && done.isDone(event);
+  }
+
+  @Override
+  public Duration delay() {
+    return Objects.requireNonNullElse(definition.document().delay(), Duration.ZERO);
   }
 
   @Override

@@ -26,9 +26,7 @@ public final class EventProvider implements FeatureProvider<EventSettings> {
   public Feature open(EventSettings settings, FeatureContext node) {
     ConsumerFeature consumers = (ConsumerFeature) node.features().feature(ConsumerProvider.class);
     return node.folders()
-        .keep(
-            EventFeature.FOLDER,
-            folder -> new EventFeature(settings, node, folder, consumers::places));
+        .keep(EventFeature.FOLDER, folder -> new EventFeature(settings, node, folder, consumers));
   }
 
   @Override

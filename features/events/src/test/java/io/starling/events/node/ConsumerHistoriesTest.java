@@ -2,6 +2,7 @@ package io.starling.events.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
@@ -261,5 +262,26 @@ class ConsumerHistoriesTest {
     release.complete(null);
 
     awaitEachOnce(4);
+  }
+
+  @Test
+  void aDelayMustNotOutlastAnExplicitTime() {
+    Map<String, String> late =
+        Map.of("name", "late", "topic", "com.due", "procedure", PROCEDURE, "delay", "30d");
+    Map<String, ?> week = Map.of("uri", "com.due", "durable", true, "time", "7d");
+    admin("history.set", week);
+    assertThatThrownBy(() -> admin("consumer.create", late))
+        .hasMessageContainingAll("delay", "7d", "com.due");
+
+    admin("history.delete", "com.due");
+    assertThat(admin("history.set", Map.of("uri", "com.due", "durable", true)))
+        .asInstanceOf(MAP)
+        .doesNotContainKey("time");
+    admin("consumer.create", late);
+    assertThatThrownBy(() -> admin("history.set", week))
+        .hasMessageContainingAll("consumer late", "7d");
+
+    admin("history.set", Map.of("uri", "com.due", "time", "7d", "full", "refuse"));
+    admin("consumer.create", late);
   }
 }

@@ -81,11 +81,8 @@ public final class LocalLog {
   /** The limit for readers. The disk can have one more segment. */
   private volatile int entriesMax;
 
-  /** The first number that {@link #hold} needs. */
-  private volatile long held = Long.MAX_VALUE;
-
-  /** Null after a failure to evaluate it. */
-  private @Nullable RetentionHold hold = RetentionHold.NONE;
+  private final HeldEntries held = new HeldEntries();
+  private final HeldEntries heldFromExpiry = new HeldEntries();
 
   /** The last entries of the latest batches. A reader that keeps up checks one at every read. */
   private volatile List<Header> batchEnds = List.of();
@@ -163,12 +160,12 @@ public final class LocalLog {
   public long first() {
     int limit = entriesMax;
     long bound = limit == 0 ? 0 : journal.last() - limit + 1;
-    return Math.max(journal.first(), Math.min(bound, held));
+    return Math.max(journal.first(), Math.min(bound, held.first()));
   }
 
   /** Like {@link #first}, but also skips the entries before a time unless they are held. */
   public long firstUnexpired(long unixMillis) throws IOException {
-    return Math.max(first(), Math.min(held, journal.since(unixMillis)));
+    return Math.max(first(), Math.min(firstHeldFromExpiry(), journal.since(unixMillis)));
   }
 
   /** Returns the number of the first entry with at least this time, or of the next entry. */
@@ -533,33 +530,35 @@ public final class LocalLog {
   void trim(LogPolicy policy, long unixMillis) throws IOException {
     entriesMax = policy.entriesMax();
     journal.setBounds(settings(policy, UNUSED_IDENTITY));
-    journal.trim(unixMillis, held);
+    journal.trim(0, held.first()); // At this time, nothing has expired.
+    journal.trim(unixMillis, firstHeldFromExpiry());
     updateTimes();
   }
 
-  void setHold(RetentionHold next) {
-    if (next.equals(hold)) {
-      return;
-    }
-    try {
-      held = next.firstNeeded(this);
-      hold = next;
-    } catch (IOException _) {
-      held = 0; // Holds everything until the next attempt.
-      hold = null;
-    }
+  void setHolds(LocalLogs.Retention retention) {
+    held.update(retention.hold(), this);
+    heldFromExpiry.update(retention.expiryHold(), this);
+  }
+
+  private long firstHeldFromExpiry() {
+    return Math.min(held.first(), heldFromExpiry.first());
+  }
+
+  boolean isHeldFromExpiry() {
+    return firstHeldFromExpiry() <= latest();
   }
 
   long heldEntries() {
-    return Math.max(0, journal.last() - Math.max(held, journal.first()) + 1);
+    return Math.max(0, journal.last() - Math.max(held.first(), journal.first()) + 1);
   }
 
   /** Returns how many more entries fit before the held ones reach a limit. */
   long room(LogPolicy policy) throws IOException {
-    if (held == Long.MAX_VALUE) {
+    long from = held.first();
+    if (from == Long.MAX_VALUE) {
       return Long.MAX_VALUE;
     }
-    if (journal.bytes() >= policy.bytesMax() && journal.bytesFrom(held) >= policy.bytesMax()) {
+    if (journal.bytes() >= policy.bytesMax() && journal.bytesFrom(from) >= policy.bytesMax()) {
       return 0;
     }
     return policy.entriesMax() == 0 ? Long.MAX_VALUE : policy.entriesMax() - heldEntries();

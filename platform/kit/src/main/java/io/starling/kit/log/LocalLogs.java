@@ -45,8 +45,16 @@ public final class LocalLogs implements AutoCloseable {
   /** What the files need of the log's user. */
   public interface Retention {
 
-    /** Returns what currently keeps entries from being evicted. Must not wait. */
+    /**
+     * Returns what currently keeps entries beyond all limits. The log is {@linkplain
+     * ReplicatedLog#isFull full} when these entries reach a limit. Must not wait.
+     */
     default RetentionHold hold() {
+      return RetentionHold.NONE;
+    }
+
+    /** Returns what currently keeps entries beyond the maximum age only. Must not wait. */
+    default RetentionHold expiryHold() {
       return RetentionHold.NONE;
     }
 
@@ -355,7 +363,7 @@ public final class LocalLogs implements AutoCloseable {
   private LocalLog openLog(LogFiles where, Numbering numbering) throws IOException {
     requireNotClosed();
     LocalLog log = LocalLog.open(where, policy, numbering, scheduler.random());
-    log.setHold(retention.hold());
+    log.setHolds(retention);
     return log;
   }
 
@@ -435,7 +443,7 @@ public final class LocalLogs implements AutoCloseable {
 
   /** Evicts what exceeds the limits from the own sequence. */
   void trim(LocalLog log) throws IOException {
-    log.setHold(retention.hold());
+    log.setHolds(retention);
     log.trim(policy, scheduler.expiryMillis(policy.ageMax()));
   }
 
@@ -451,7 +459,7 @@ public final class LocalLogs implements AutoCloseable {
     for (Map.Entry<ReplicaName, LocalLog> replica : all.entrySet()) {
       LocalLog log = replica.getValue();
       synchronized (log) {
-        log.setHold(retention.hold());
+        log.setHolds(retention);
         if (log.heldEntries() == 0 && isSuperseded(log, unixMillis)) {
           superseded.merge(log.sequence(), log.latest(), Math::max);
           delete(replica.getKey(), all); // A concurrent store fails, and refuses its batch.
@@ -476,7 +484,8 @@ public final class LocalLogs implements AutoCloseable {
     long entries = later.stream().mapToLong(LocalLog::size).sum();
     long bytes = later.stream().mapToLong(LocalLog::bytes).sum();
     LogPolicy limits = policy;
-    return (!limits.ageMax().isZero() && end + limits.ageMax().toMillis() < unixMillis)
+    boolean isOld = !limits.ageMax().isZero() && end + limits.ageMax().toMillis() < unixMillis;
+    return (isOld && !replica.isHeldFromExpiry())
         || (limits.entriesMax() > 0 && entries >= limits.entriesMax())
         || bytes >= limits.bytesMax() - limits.bytesMax() / SPARE;
   }

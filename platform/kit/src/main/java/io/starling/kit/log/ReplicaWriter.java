@@ -53,7 +53,7 @@ final class ReplicaWriter {
         return ReplicationBatch.DIVERGED;
       }
       replica.followOrigin(batch);
-      replica.setHold(retention.hold());
+      replica.setHolds(retention);
       replica.trim(local.policy(), 0); // Not by age: the origin has just said what has expired.
       return replica.latest();
     }

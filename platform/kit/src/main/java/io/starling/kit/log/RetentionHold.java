@@ -3,8 +3,8 @@ package io.starling.kit.log;
 import java.io.IOException;
 
 /**
- * Keeps unread entries beyond the limits of a {@link LogPolicy}. A log is {@linkplain
- * ReplicatedLog#isFull full} when the held entries reach a limit. An equal hold is not asked again.
+ * Keeps unread entries beyond limits of a {@link LogPolicy}; see {@link LocalLogs.Retention}. An
+ * equal hold is not asked again.
  */
 @FunctionalInterface
 public interface RetentionHold {

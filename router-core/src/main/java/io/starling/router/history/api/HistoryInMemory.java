@@ -124,7 +124,7 @@ public final class HistoryInMemory implements EventHistory {
   }
 
   private boolean isOver(Kept kept, long now) {
-    long time = bounds.time().toNanos();
+    long time = bounds.ageMax().toNanos();
     return time > 0 && now - kept.nanos >= time;
   }
 

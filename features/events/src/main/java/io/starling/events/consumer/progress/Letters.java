@@ -54,6 +54,12 @@ public record Letters(
     return released.minus(replayed);
   }
 
+  /** Returns the position before the first dead letter that is open or being replayed, or null. */
+  public @Nullable Place beforeFirstNeeded() {
+    EventSet needed = dead.open().plus(replaying());
+    return needed.isEmpty() ? null : new Acknowledged(dead.read(), needed).place();
+  }
+
   /** Returns the state from which a {@code Feed} replays; null if there is nothing to replay. */
   public @Nullable Acknowledged replay() {
     EventSet open = replaying();

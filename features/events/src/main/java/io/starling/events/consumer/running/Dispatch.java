@@ -22,6 +22,7 @@ import io.starling.router.history.api.Start;
 import io.starling.router.memory.KeptEvent;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,8 @@ final class Dispatch implements Feed.Host, Attempts.Host {
 
   /** Delays follow the wall clock, which can jump, so long waits are checked this often. */
   private static final long WAIT_MILLIS_MAX = 60_000;
+
+  private static final Duration IDLE_SAVE_PERIOD = Duration.ofHours(1);
 
   private static final long CLOCK_STEP_MILLIS = 5_000;
 
@@ -101,6 +104,7 @@ final class Dispatch implements Feed.Host, Attempts.Host {
   private boolean isClosed;
   private boolean lacksMemory;
   private long wakeTime = Long.MAX_VALUE;
+  private long idleSavedAt = startMillis;
 
   /** How far the wall clock has been ahead of {@link #now}. */
   private long clockLead;
@@ -271,10 +275,17 @@ final class Dispatch implements Feed.Host, Attempts.Host {
     listener.turned();
   }
 
-  /** Events of other topics are worth a report only to a history that waits for it. */
+  /**
+   * A history that refuses publications needs to know at once that the consumer has passed events
+   * of other topics. Any other history only needs it to let them expire.
+   */
   @Override
   public boolean savesIdleProgress() {
-    return surroundings.keepsUnread(definition);
+    if (now() - idleSavedAt < IDLE_SAVE_PERIOD.toMillis()) {
+      return surroundings.keepsUnread(definition);
+    }
+    idleSavedAt = now();
+    return true;
   }
 
   @Override

@@ -48,7 +48,7 @@ public interface Surroundings {
   /** Returns false after a seek or a deletion, even if a new consumer has taken the name. */
   boolean hasPositionOf(Definition definition);
 
-  /** Returns whether the history of a consumer keeps the events that it has yet to do. */
+  /** Returns whether the history of a consumer refuses publications until it has read on. */
   boolean keepsUnread(Definition definition);
 
   /** Returns whether a durable history stores the events of a topic. */

@@ -5,6 +5,7 @@ import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.Definition;
 import io.starling.events.consumer.progress.Acknowledged;
 import io.starling.events.consumer.progress.FullName;
+import io.starling.events.consumer.progress.Letters;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.port.HistoryList;
@@ -12,6 +13,7 @@ import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
@@ -20,18 +22,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each history with {@code full: refuse} the positions of its consumers, so that it keeps
- * their unprocessed events. Only saved positions count, because a consumer restarts from there.
+ * Gives each history the positions of its consumers and their dead letters, so that it can keep
+ * those events. Only saved positions count, because a consumer restarts from there.
  *
  * <p>Threads: safe for all; never waits for the disk.
  */
 public final class Unread {
 
   /** A consumer's subscription and saved position. */
-  private record Reader(ConsumerDocument document, Place place) {}
+  private record Reader(MatchPolicy match, Uri topic, Place place) {}
 
   private final SecurityDirectory directory;
-  private final Map<Uri, InRealm> realms = new ConcurrentHashMap<>();
+  private final Map<Uri, InRealm> events = new ConcurrentHashMap<>();
+  private final Map<Uri, InRealm> deadLetters = new ConcurrentHashMap<>();
 
   Unread(SecurityDirectory directory) {
     this.directory = directory;
@@ -39,11 +42,26 @@ public final class Unread {
 
   /** Takes up a consumer's current definition and reports. */
   void update(DurableConsumer consumer) {
-    FullName id = consumer.id();
     Definition definition = consumer.definition();
-    Place place = definition == null ? null : placeOf(consumer, definition);
-    Reader reader =
-        definition == null || place == null ? null : new Reader(definition.document(), place);
+    put(events, consumer.id(), definition == null ? null : ofEvents(consumer, definition));
+    put(deadLetters, consumer.id(), definition == null ? null : ofLetters(consumer, definition));
+  }
+
+  private static @Nullable Reader ofEvents(DurableConsumer consumer, Definition definition) {
+    Place place = placeOf(consumer, definition);
+    ConsumerDocument document = definition.document();
+    return place == null ? null : new Reader(document.match(), document.topic(), place);
+  }
+
+  private static @Nullable Reader ofLetters(DurableConsumer consumer, Definition definition) {
+    Letters letters = consumer.letters(definition);
+    Place place = letters == null ? null : letters.beforeFirstNeeded();
+    return letters == null || place == null
+        ? null
+        : new Reader(MatchPolicy.EXACT, letters.topic(), place);
+  }
+
+  private void put(Map<Uri, InRealm> realms, FullName id, @Nullable Reader reader) {
     realms.compute(
         id.realm(),
         (_, known) -> {
@@ -68,13 +86,19 @@ public final class Unread {
 
   /** Returns the positions after which a history's consumers have unprocessed events. */
   public List<Place> places(Name history) {
-    InRealm realm = realms.get(history.realm());
+    InRealm realm = events.get(history.realm());
     return realm == null ? List.of() : realm.places(history);
   }
 
-  /** Returns whether a consumer's history keeps its unprocessed events. */
+  /** Returns the positions after which a history has dead letters that can still be replayed. */
+  public List<Place> deadLetters(Name history) {
+    InRealm realm = deadLetters.get(history.realm());
+    return realm == null ? List.of() : realm.places(history);
+  }
+
+  /** Returns whether a consumer's history refuses publications to keep its unprocessed events. */
   boolean isKeptFor(Definition definition) {
-    InRealm realm = realms.get(definition.realm());
+    InRealm realm = events.get(definition.realm());
     return realm != null && realm.isKeptFor(definition.name());
   }
 
@@ -126,8 +150,7 @@ public final class Unread {
 
     private void assign(String name, Reader reader) {
       HistorySettings history =
-          reader.place.historyAmong(
-              histories.durable(), reader.document.match(), reader.document.topic());
+          reader.place.historyAmong(histories.durable(), reader.match, reader.topic);
       if (history != null) {
         historyOf.put(name, history);
         placesIn(history).put(name, reader.place);
