@@ -233,7 +233,8 @@ class HandshakeTest {
     talk(dialer, acceptor);
 
     assertThat(acceptor.text())
-        .isEqualTo("a speaks versions 1 to 10 of the protocol, but this node speaks 11; upgrade a");
+        .isEqualTo(
+            "a speaks versions 1 to 10 of the protocol, but this node speaks 11 to 12; upgrade a");
   }
 
   @Test

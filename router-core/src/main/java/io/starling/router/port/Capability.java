@@ -10,7 +10,7 @@ package io.starling.router.port;
 public record Capability(int since) {
 
   /** The highest version that this program speaks. */
-  public static final int CURRENT_PROTOCOL = 11;
+  public static final int CURRENT_PROTOCOL = 12;
 
   /** Returns whether a node with this highest protocol version has the capability. */
   public boolean isIn(int protocol) {
