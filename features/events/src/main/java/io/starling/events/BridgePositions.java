@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The saved positions of bridges and broker rules, by history. Histories ask at every write, so the
@@ -24,23 +26,29 @@ final class BridgePositions {
 
   private static final Duration VALIDITY = Duration.ofMillis(500);
 
-  private record Collected(long nanos, Map<Name, List<Place>> byHistory) {}
+  private record Collected(long edits, long nanos, Map<Name, List<Place>> byHistory) {}
 
   private final SecurityDirectory directory;
   private final OtherFeatures features;
-  private volatile Collected latest =
-      new Collected(System.nanoTime() - VALIDITY.toNanos(), Map.of());
+  private final AtomicLong edits = new AtomicLong();
+  private volatile @Nullable Collected latest;
 
   BridgePositions(SecurityDirectory directory, OtherFeatures features) {
     this.directory = directory;
     this.features = features;
   }
 
+  /** Makes a new or edited entry count at once. */
+  void readersChanged() {
+    edits.incrementAndGet();
+  }
+
   /** Returns other positions in a history, followed by those of its bridges. */
   List<Place> addedTo(List<Place> others, Name history) {
     Collected known = latest;
-    if (System.nanoTime() - known.nanos >= VALIDITY.toNanos()) {
-      known = new Collected(System.nanoTime(), collect());
+    long now = System.nanoTime();
+    if (known == null || known.edits != edits.get() || now - known.nanos >= VALIDITY.toNanos()) {
+      known = new Collected(edits.get(), now, collect());
       latest = known;
     }
     List<Place> own = known.byHistory.get(history);

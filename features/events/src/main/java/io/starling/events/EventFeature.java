@@ -67,6 +67,7 @@ public final class EventFeature implements Feature, StoredData {
   private final String folder;
   private final HistoryChecks checks;
   private final HistoryLosses losses;
+  private final BridgePositions bridges;
   private final FeatureContext node;
   private final Eraser eraser;
   private final ClusterReport erasures;
@@ -81,7 +82,7 @@ public final class EventFeature implements Feature, StoredData {
     this.directory = node.realms().directory();
     this.eraser = new Eraser(node.realms().secrets());
     this.erasures = node.reports().add("history.erasures", _ -> eraser.report());
-    BridgePositions bridges = new BridgePositions(directory, node.features());
+    this.bridges = new BridgePositions(directory, node.features());
     HistoryRemovals removals = new HistoryRemovals(node.realms().secrets());
     this.storage =
         new EventStorage(
@@ -199,6 +200,7 @@ public final class EventFeature implements Feature, StoredData {
 
   @Override
   public void historyReadersChanged(Uri realm) {
+    bridges.readersChanged();
     losses.readersChanged(realm);
   }
 
