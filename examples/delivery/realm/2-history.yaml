@@ -1,4 +1,4 @@
 # yaml-language-server: $schema=../schemas/realm.json
 uri: delivery
 event_history:
-  - {uri: delivery.orders., match: prefix, durable: true, time: 30d}
+  - {uri: delivery.orders., match: prefix, durable: true}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schemas/realm.json
 uri: delivery
 event_history:
-  - {uri: delivery.unpaid, durable: true, time: 30d}
+  - {uri: delivery.unpaid, durable: true}
 consumers:
   - name: billing
     topic: delivery.orders..placed
