@@ -1,8 +1,12 @@
 """The bridge with Mosquitto and aedes."""
 
+from contextlib import ExitStack
+
 import pytest
 
+from e2e.mqtt_bridge.brokers import Mosquitto
 from e2e.mqtt_bridge.packets import Client
+from e2e.mqtt_bridge.shop import Shop
 from harness.polling import until
 
 BROKERS = [('mosquitto', '5'), ('mosquitto', '3.1.1'), ('aedes', '3.1.1')]
@@ -99,6 +103,23 @@ def test_a_lost_session_is_a_gap_and_is_subscribed_again(shop, remote):
     remote.client().publish(name, [b'1'])
     assert shop.stored(f'durable.{name}', 1) == [1]
     until(lambda: 'durable_data_lost' in str(shop.call('alarm.list')), 'the alarm')
+
+
+def test_a_durable_topic_survives_an_outage_and_a_restart_of_its_rule_by_default(shop: Shop, stack: ExitStack, mosquitto: Mosquitto) -> None:
+    shop.publish('durable.outage', [-1])
+    shop.load('outage', 'mosquitto', out=[{'topic': 'durable.outage', 'remote': 'outage'}])
+    shop.await_health('outage')
+
+    mosquitto.kill()
+    shop.publish('durable.outage', range(10))
+    shop.call('mqtt_bridge.pause', 'outage')
+    until(lambda: 'in_flight' not in shop.status('outage'), 'the rule has stopped')
+    mosquitto.start()
+    subscriber = stack.enter_context(Client(mosquitto.port, 'outage'))
+    shop.call('mqtt_bridge.resume', 'outage')
+
+    assert shop.status('outage')['lost'] == 0
+    assert [int(subscriber.take().payload) for _ in range(10)] == list(range(10))
 
 
 def test_mqtt_5_shares_a_topic_both_ways_with_retain_flags_and_without_echoes(shop, stack, mosquitto):

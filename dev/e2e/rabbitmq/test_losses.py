@@ -1,11 +1,12 @@
 """No message is dropped or multiplied without a count."""
 
 import json
+from typing import Any
 
 import pika
 
-from e2e.rabbitmq.broker import DEADLINE, until
-from e2e.rabbitmq.shop import messages
+from e2e.rabbitmq.broker import DEADLINE, Broker, until
+from e2e.rabbitmq.shop import Shop, messages
 
 
 def load(shop, name, **keys):
@@ -103,3 +104,29 @@ def test_declare_binds_a_queue_that_exists_with_other_arguments(shop, channel):
     channel.basic_publish('existing', 'key', '1')
 
     assert shop.stored('durable.existing', 1) == [1]
+
+
+def test_a_durable_topic_survives_an_outage_and_a_restart_of_its_rule_by_default(shop: Shop, broker: Broker) -> None:
+    def channel() -> Any:
+        opened = broker.channel()
+        for queue in ('first', 'second'):
+            opened.queue_declare(queue, durable=True)
+        return opened
+
+    channel().connection.close()
+    shop.publish('durable.outage', ['earlier'])
+    load(shop, 'outage', out=[{'topic': 'durable.outage', 'exchange': '', 'routing_key': queue} for queue in ('first', 'second')])
+    shop.await_status('outage', state='idle')
+
+    broker.control('stop_app')
+    try:
+        shop.publish('durable.outage', list(range(10)))
+        pause(shop, 'outage')
+    finally:
+        broker.control('start_app')
+    shop.call('rabbitmq.resume', 'outage')
+    assert shop.status('outage')['lost'] == 0
+
+    after = channel()
+    assert [messages(after, queue, 9) for queue in ('first', 'second')] == [list(range(10))] * 2
+    after.connection.close()

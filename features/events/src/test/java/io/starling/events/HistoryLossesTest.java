@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.administration.HistoryReader;
 import io.starling.kit.Feature;
 import io.starling.kit.history.Backlog;
+import io.starling.kit.history.Durability;
 import io.starling.kit.report.Losses;
 import io.starling.kit.testing.SmallNode;
 import io.starling.router.history.api.Place;
@@ -61,7 +62,7 @@ class HistoryLossesTest {
       Place position = Place.START.with(7, 3).in(history);
       readers.add(
           new Backlog((_, _) -> () -> {}, MatchPolicy.EXACT, TOPIC, new Start.After(position))
-              .asReader("bridge centre", _ -> {}));
+              .asReader("bridge centre", Durability.DURABLE, _ -> {}));
       EventStorage storage =
           new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, Clock.systemUTC());
       HistoryLosses losses = new HistoryLosses(node.context().realms(), node, storage);
@@ -74,7 +75,7 @@ class HistoryLossesTest {
 
       HistoryReader moved =
           new Backlog((_, _) -> () -> {}, MatchPolicy.EXACT, TOPIC, new Start.Now())
-              .asReader("bridge centre", _ -> {});
+              .asReader("bridge centre", Durability.DURABLE, _ -> {});
       assertThat(new AbandonedPositions(node.secrets()).startOf(SHOP, moved, history))
           .isEqualTo(new Start.After(position));
     }

@@ -1,6 +1,7 @@
 package io.starling.rabbitmq;
 
 import io.starling.documents.expression.Expression;
+import io.starling.kit.history.Durability;
 import io.starling.kit.rule.BrokerRule;
 import io.starling.kit.rule.OutgoingEntry;
 import io.starling.kit.rule.RealmMark;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A document that connects one realm with one RabbitMQ connection.
  *
  * @param document as it was loaded
- * @param starts where each durable entry has started, by {@link Out#key}
+ * @param starts where each durable entry has started, by {@link #key}
  */
 record Rule(
     String name,
@@ -60,14 +61,28 @@ record Rule(
   record Out(
       Uri topic,
       MatchPolicy match,
-      boolean isDurable,
+      Durability durability,
       String exchange,
       @Nullable String exchangeType,
       Template template,
       OnNack onNack,
-      OutgoingEntry.OnFailure onFailure,
+      OutgoingEntry.@Nullable OnFailure chosenOnFailure,
       @Nullable Uri deadLetter)
-      implements OutgoingEntry {}
+      implements OutgoingEntry {
+
+    Out with(Durability other) {
+      return new Out(
+          topic,
+          match,
+          other,
+          exchange,
+          exchangeType,
+          template,
+          onNack,
+          chosenOnFailure,
+          deadLetter);
+    }
+  }
 
   /** A binding of a queue that the rule declares. */
   record Binding(String exchange, String routingKey) {}
@@ -87,7 +102,8 @@ record Rule(
   record In(String queue, int prefetch, @Nullable Declaration declaration, Mapping mapping) {}
 
   Rule withStarts(Map<String, String> positions) {
-    return new Rule(name, realm, connection, out, in, document, Map.copyOf(positions));
+    List<Out> decided = out.stream().map(it -> it.with(durability(it, positions))).toList();
+    return new Rule(name, realm, connection, decided, in, document, Map.copyOf(positions));
   }
 
   @Override

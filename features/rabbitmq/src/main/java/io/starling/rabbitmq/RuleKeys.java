@@ -48,10 +48,10 @@ record RuleKeys(
       @Key(fallback = "{}", doc = "The AMQP properties, by name.")
           Map<String, Expression> properties,
       @Key(
-              fallback = "false",
+              unset = "`true` if a durable history covers the topic",
               needsValue = true,
               doc = "Reads a [durable history](durable-events.md), and sends persistent messages.")
-          boolean durable,
+          @Nullable Boolean durable,
       @Key(
               unset = "none",
               needsValue = true,

@@ -31,7 +31,7 @@ final class RuleKind implements BrokerRuleKind<Rule> {
         name: orders
         realm: realm1
         connection: default
-        out: [{topic: com.shop., match: prefix, exchange: shop, durable: true}]
+        out: [{topic: com.shop., match: prefix, exchange: shop}]
         in: [{queue: prices, topic: com.shop.price}]
         """);
   }

@@ -9,6 +9,7 @@ import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.MemoryLimit;
 import io.starling.kit.document.Reading;
+import io.starling.kit.history.Durability;
 import io.starling.kit.rule.OutgoingEntry;
 import io.starling.kit.rule.OutgoingEntry.OnFailure;
 import io.starling.rabbitmq.RuleKeys.In;
@@ -94,7 +95,12 @@ final class RuleReader {
       at.child("declare")
           .report(MISTAKE, "type", "expected direct, fanout, headers, topic or x-...");
     }
-    OnFailure onFailure = OnFailure.of(keys.onFailure(), keys.durable());
+    Durability durability = Durability.of(keys.durable(), true);
+    OnFailure onFailure = keys.onFailure();
+    if (onFailure == null && keys.onNack() == Rule.OnNack.FAIL) {
+      // A retry would undo on_nack, so a history must not change this default.
+      onFailure = durability == Durability.DURABLE ? OnFailure.RETRY : OnFailure.DROP;
+    }
     Uri deadLetter = null;
     if (keys.deadLetter() != null) {
       deadLetter = topic(at, "dead_letter", keys.deadLetter(), MatchPolicy.EXACT);
@@ -105,7 +111,7 @@ final class RuleReader {
     return new Rule.Out(
         topic(at, "topic", keys.topic(), keys.match()),
         keys.match(),
-        keys.durable(),
+        durability,
         keys.exchange(),
         type,
         template(keys, at),

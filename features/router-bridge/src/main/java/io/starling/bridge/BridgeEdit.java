@@ -36,9 +36,11 @@ record BridgeEdit(Bridges bridges, SecurityDirectory directory, Edit<StoredBridg
           edit.store(document.with(new StoredBridge(stored.bridge().enabled(), stored.starts())));
       case DELETE -> findDiscards();
       case LOAD -> {
+        BridgeDocument bridge = withDefaults(stored.bridge());
+        edit.store(document.with(new StoredBridge(bridge, Map.of())));
         findDiscards();
-        edit.store(document.with(withStarts(stored.bridge())).withPaused(isPausedAfterLoad()));
-        BridgeAdvice.about(stored.bridge(), directory).forEach(edit::warn);
+        edit.store(document.with(withStarts(bridge)).withPaused(isPausedAfterLoad()));
+        BridgeAdvice.about(bridge, directory).forEach(edit::warn);
       }
     }
   }
@@ -79,6 +81,17 @@ record BridgeEdit(Bridges bridges, SecurityDirectory directory, Edit<StoredBridg
     boolean wasEnabled = edit.before() == null || edit.before().content().bridge().isEnabled();
     return !edit.document().content().bridge().isEnabled()
         || (wasEnabled && edit.document().isPaused());
+  }
+
+  /** Decides which topics are durable by default. An unchanged document keeps its decisions. */
+  private BridgeDocument withDefaults(BridgeDocument bridge) {
+    StoredBridge before = edit.before() == null ? null : edit.before().content();
+    if (before != null && before.bridge().document().equals(bridge.document())) {
+      return before.bridge();
+    }
+    BridgeDocument present =
+        before == null ? bridge : StoredBridge.of(bridge, before.starts()).bridge();
+    return BridgeDefaults.decided(present, bridges.defaults().ofLoad(edit));
   }
 
   private StoredBridge withStarts(BridgeDocument bridge) {

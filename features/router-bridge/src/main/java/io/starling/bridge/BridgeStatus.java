@@ -91,7 +91,7 @@ final class BridgeStatus {
         Map<String, CompletableFuture<Pending>> counts = new TreeMap<>();
         bridges
             .backlogs(shared, positions)
-            .forEach((entry, all) -> counts.put(entry.uri(), all.count()));
+            .forEach((entry, all) -> counts.put(entry.uri() + entry.suffix(), all.count()));
         rows.add(() -> row(bridge, id, counts));
       }
     }

@@ -20,6 +20,7 @@ import io.starling.kit.document.Edit;
 import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.history.Clearings;
+import io.starling.kit.history.DurabilityDefaults;
 import io.starling.kit.history.SavedPosition;
 import io.starling.kit.job.Job;
 import io.starling.kit.job.JobReports;
@@ -93,6 +94,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
   private final Span.Services services;
   private final JobRunner<StoredBridge, Running> runner;
   private final DocumentStore<StoredBridge> documents;
+  private final DurabilityDefaults<StoredBridge> defaults;
   private final CompletableFuture<Router> router = new CompletableFuture<>();
   private final Map<SpanId, Ledger> ledgers = new ConcurrentHashMap<>();
   private final Map<String, String> problems = new ConcurrentHashMap<>();
@@ -129,6 +131,13 @@ final class Bridges implements DocumentHandler<StoredBridge> {
             (bridge, subject) ->
                 BridgeStatus.columns(spans(bridge), SpanId.of(subject), cluster.nodeName()));
     this.documents = new DocumentStore<>(kind, realms.documents(), this);
+    this.defaults =
+        new DurabilityDefaults<>(
+            cluster,
+            realms,
+            documents,
+            runner,
+            new BridgeDefaults(realms.directory(), router::join));
     documents.open();
     services.users().follow(documents);
   }
@@ -138,11 +147,13 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     router.complete(started);
     services.bindings().adopt(documents.all());
     settings.documentFiles().loadInto(documents);
+    defaults.start();
     runner.start();
   }
 
   /** Returns when the positions are saved, from which other nodes continue. */
   void stop() {
+    defaults.stop();
     runner.stop();
     services.dialer().close();
   }
@@ -180,6 +191,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
       }
     }
     runner.changed(changes);
+    defaults.reviewSoon();
   }
 
   /** Every node is charged for a running bridge, because any node can become its owner. */
@@ -227,6 +239,10 @@ final class Bridges implements DocumentHandler<StoredBridge> {
 
   JobRunner<StoredBridge, ?> runner() {
     return runner;
+  }
+
+  DurabilityDefaults<StoredBridge> defaults() {
+    return defaults;
   }
 
   JobReports<StoredBridge> reports() {

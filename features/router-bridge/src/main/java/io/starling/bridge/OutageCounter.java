@@ -3,6 +3,7 @@ package io.starling.bridge;
 import io.starling.bridge.crossing.BridgeLosses;
 import io.starling.bridge.crossing.Traffic;
 import io.starling.bridge.document.Delivery;
+import io.starling.bridge.document.Direction;
 import io.starling.bridge.document.Names;
 import io.starling.bridge.document.Share;
 import io.starling.bridge.document.SpanDocument;
@@ -30,7 +31,9 @@ final class OutageCounter {
       SpanDocument shared, Traffic out, Supplier<CompletableFuture<WampClient>> localSessions) {
     this.topics =
         shared.topics().stream()
-            .filter(share -> share.direction().isOut() && share.delivery() == Delivery.LIVE)
+            .filter(
+                share ->
+                    share.direction().isOut() && share.delivery(Direction.OUT) == Delivery.LIVE)
             .map(Share::names)
             .toList();
     this.out = out;

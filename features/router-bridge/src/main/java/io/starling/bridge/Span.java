@@ -359,14 +359,14 @@ final class Span {
   }
 
   private Crossing events(Way way, Share share, Direction direction, End here) {
-    return switch (share.delivery()) {
+    return switch (share.delivery(direction)) {
       case LIVE -> EventCrossing.live(way);
       case RETAINED -> EventCrossing.retained(way, retention(way.names()));
       case DURABLE ->
           EventCrossing.durable(
               way,
               new EventCrossing.Durability(
-                  positions.of(DurableEntry.of(direction, share)),
+                  positions.of(DurableEntry.of(direction, share, shared)),
                   share.deadLetter().map(topic -> deadLetters(here, topic)).orElse(null),
                   (position, events) -> gapCauses(direction, position, events)));
     };

@@ -53,10 +53,14 @@ final class HistoryDependents {
 
     /** Says how the reader continues, once the history is deleted. */
     void report(AdminCall call) {
-      call.warn(
-          successor == null
-              ? reader.label() + " waits until " + reader.topic() + " has a durable history again"
-              : reader.label() + " continues in the history " + name(successor));
+      if (successor != null) {
+        call.warn(reader.label() + " continues in the history " + name(successor));
+      } else if (reader.needsHistory()) {
+        call.warn(
+            reader.label() + " waits until " + reader.topic() + " has a durable history again");
+      } else {
+        call.warn(reader.label() + " forwards " + reader.topic() + " as live events from now on");
+      }
     }
   }
 
@@ -171,7 +175,9 @@ final class HistoryDependents {
     List<HistorySettings> left =
         durable.stream().filter(one -> !name(one).equals(name(changed))).toList();
     for (HistoryReader reader : readers) {
-      if (covers(changed, reader) && left.stream().noneMatch(one -> covers(one, reader))) {
+      if (reader.needsHistory()
+          && covers(changed, reader)
+          && left.stream().noneMatch(one -> covers(one, reader))) {
         call.warn(
             reader.label()
                 + " waits until "

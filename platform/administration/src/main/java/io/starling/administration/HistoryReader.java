@@ -56,6 +56,11 @@ public interface HistoryReader {
     return false;
   }
 
+  /** Returns false if it continues with live events when its topic has no durable history. */
+  default boolean needsHistory() {
+    return true;
+  }
+
   /** Returns how long after its publication it processes an event. */
   default Duration delay() {
     return Duration.ZERO;

@@ -1,5 +1,6 @@
 package io.starling.mqtt.bridge;
 
+import io.starling.kit.history.Durability;
 import io.starling.kit.rule.BrokerRule;
 import io.starling.kit.rule.OutgoingEntry;
 import io.starling.kit.rule.OutgoingEntry.OnFailure;
@@ -48,8 +49,8 @@ record MqttRule(
       TopicMapping mapping,
       int qos,
       @Nullable Boolean retain,
-      boolean isDurable,
-      OnFailure onFailure,
+      Durability durability,
+      @Nullable OnFailure chosenOnFailure,
       @Nullable Uri deadLetter)
       implements OutgoingEntry {
 
@@ -61,6 +62,10 @@ record MqttRule(
     @Override
     public MatchPolicy match() {
       return mapping.match();
+    }
+
+    Out with(Durability other) {
+      return new Out(mapping, qos, retain, other, chosenOnFailure, deadLetter);
     }
   }
 
@@ -125,7 +130,7 @@ record MqttRule(
         version,
         clientId,
         sessionExpiry,
-        out,
+        out.stream().map(it -> it.with(durability(it, positions))).toList(),
         in,
         document,
         Map.copyOf(positions));

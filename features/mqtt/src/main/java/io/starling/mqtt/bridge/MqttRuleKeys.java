@@ -57,10 +57,10 @@ record MqttRuleKeys(
       @Key(unset = "none", needsValue = true, doc = "A durable topic for messages that fail.")
           @Nullable String deadLetter,
       @Key(
-              fallback = "false",
+              unset = "`true` if a durable history covers the topic and `qos` is 1",
               needsValue = true,
               doc = "Reads a [durable history](durable-events.md).")
-          boolean durable,
+          @Nullable Boolean durable,
       @Key(unset = "`retry` if durable, else `drop`", doc = "For an event that fails.")
           @Nullable OnFailure onFailure,
       Location at) {}

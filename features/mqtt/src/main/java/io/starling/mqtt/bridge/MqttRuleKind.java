@@ -31,7 +31,7 @@ final class MqttRuleKind implements BrokerRuleKind<MqttRule> {
         name: legacy
         realm: realm1
         connection: default
-        out: [{topic: com.shop., match: prefix, remote: shop/, durable: true}]
+        out: [{topic: com.shop., match: prefix, remote: shop/}]
         in: [{remote: meters/, topic: com.meters., match: prefix}]
         """);
   }

@@ -1,8 +1,8 @@
 package io.starling.mqtt.bridge;
 
 import io.starling.kit.document.Reading;
+import io.starling.kit.history.Durability;
 import io.starling.kit.rule.OutgoingEntry;
-import io.starling.kit.rule.OutgoingEntry.OnFailure;
 import io.starling.mqtt.packet.Version;
 import io.starling.mqtt.topic.Topic;
 import io.starling.router.port.UriPatterns;
@@ -79,7 +79,8 @@ final class MqttRuleReader {
 
   private static MqttRule.@Nullable Out out(MqttRuleKeys.Out keys) {
     Location at = keys.at();
-    at.require(!keys.durable() || keys.qos() > 0, "qos", "must be 1 for a durable entry");
+    Durability durability = Durability.of(keys.durable(), keys.qos() > 0);
+    at.require(!durability.isDurable() || keys.qos() > 0, "qos", "must be 1 for a durable entry");
     if (keys.deadLetter() != null) {
       at.refuse("has no effect with dead_letter", "on_failure");
     }
@@ -88,12 +89,7 @@ final class MqttRuleReader {
     return mapping == null
         ? null
         : new MqttRule.Out(
-            mapping,
-            keys.qos(),
-            keys.retain(),
-            keys.durable(),
-            OnFailure.of(keys.onFailure(), keys.durable()),
-            deadLetter);
+            mapping, keys.qos(), keys.retain(), durability, keys.onFailure(), deadLetter);
   }
 
   private static MqttRule.@Nullable In in(MqttRuleKeys.In keys) {

@@ -8,6 +8,7 @@ import io.starling.kit.outbox.Outbox;
 import io.starling.kit.report.LossCause;
 import io.starling.wamp.message.Passthru;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.SubscribeOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,8 @@ public final class EventCrossing implements Crossing, EventHandler {
 
   private static final Map<String, Object> RETAIN_AS_PUBLISHED =
       Map.of("x_retain_as_published", true);
+
+  private static final Map<String, Object> SEPARATE = Map.of(SubscribeOptions.SEPARATE, true);
 
   private final Way way;
   private final @Nullable RetainedMirror mirror;
@@ -94,8 +97,10 @@ public final class EventCrossing implements Crossing, EventHandler {
               mirror == null ? request : request.withRetained().withAttributes(RETAIN_AS_PUBLISHED),
               this);
     }
+    // Entries for the same topic would otherwise share one subscription, and thus one position.
+    SubscribeRequest own = from.local() == null ? request : request.withAttributes(SEPARATE);
     return from.client()
-        .subscribe(request.withAfter(durability.progress.resume(outbox, from.clock())), this)
+        .subscribe(own.withAfter(durability.progress.resume(outbox, from.clock())), this)
         .thenApply(
             subscription -> {
               from.pace(subscription, sender);

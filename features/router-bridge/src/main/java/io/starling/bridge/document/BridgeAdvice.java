@@ -60,13 +60,7 @@ public final class BridgeAdvice {
   private static void addForTopic(Realm realm, Share share, List<String> warnings) {
     String uri = share.names().from();
     boolean hasHistory = DurableHistories.isDurable(realm, share.names().match(), uri);
-    if (share.direction().isOut() && hasHistory && share.isLiveByDefault()) {
-      warnings.add(
-          uri
-              + " has a durable history, but its events are lost while the bridge is down;"
-              + " set \"durable\": true, or \"durable\": false if that is intended");
-    }
-    if (share.direction().isOut() && !hasHistory && share.delivery() == Delivery.DURABLE) {
+    if (share.direction().isOut() && !hasHistory && share.durability().isDurable()) {
       warnings.add(
           uri + " has no durable history, so its events are not forwarded until you add one");
     }

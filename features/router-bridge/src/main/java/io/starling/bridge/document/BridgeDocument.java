@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,5 +38,13 @@ public record BridgeDocument(
     changed.put("enabled", true);
     return new BridgeDocument(
         name, changed, true, urls, proxy, tls, messageSize, isCompressed, realms);
+  }
+
+  /** Returns a copy in which a test decides for the topics without the key {@code durable}. */
+  public BridgeDocument withDefaults(BiPredicate<SpanDocument, Share> isDurable) {
+    List<SpanDocument> decided =
+        realms.stream().map(it -> it.withDefaults(share -> isDurable.test(it, share))).toList();
+    return new BridgeDocument(
+        name, document, isEnabled, urls, proxy, tls, messageSize, isCompressed, decided);
   }
 }

@@ -91,10 +91,10 @@ record BridgeKeys(
   record Topic(
       @Key(inline = true) Procedure shared,
       @Key(
-              fallback = "false",
+              unset = "`true` for outgoing events that a durable history covers",
               needsValue = true,
               doc = "Delivers [the events that were published during an outage](#durable-events).")
-          boolean durable,
+          @Nullable Boolean durable,
       @Key(
               fallback = "\"\"",
               doc = "A local topic for [events that cannot cross](#oversized-events).")

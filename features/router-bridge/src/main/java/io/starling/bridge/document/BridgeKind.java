@@ -99,7 +99,7 @@ public final class BridgeKind implements DocumentKind<StoredBridge> {
     return new Document<>(
         reading.realm(),
         id,
-        new StoredBridge(reading.parse(this, stored.get(DOCUMENT)).bridge(), starts),
+        StoredBridge.of(reading.parse(this, stored.get(DOCUMENT)).bridge(), starts),
         Boolean.TRUE.equals(stored.get(PAUSED)));
   }
 

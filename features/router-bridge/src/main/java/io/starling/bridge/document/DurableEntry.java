@@ -1,5 +1,6 @@
 package io.starling.bridge.document;
 
+import io.starling.kit.history.Durability;
 import io.starling.router.memory.TopicMatch;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -13,24 +14,33 @@ import java.util.Locale;
  * @param direction {@code OUT} or {@code IN}
  * @param uri the topic or pattern on the local side
  * @param source the topic or pattern on the side that the events come from
+ * @param suffix see {@link Durability#keySuffix}
  */
-public record DurableEntry(Direction direction, MatchPolicy match, String uri, Uri source) {
+public record DurableEntry(
+    Direction direction, MatchPolicy match, String uri, Uri source, String suffix) {
 
-  public static DurableEntry of(Direction direction, Share share) {
+  /** Returns the entry that a realm's topics have, or would have if they were durable. */
+  public static DurableEntry of(Direction direction, Share share, SpanDocument shared) {
     Names names = share.names();
     Uri source = Uri.of(direction == Direction.OUT ? names.from() : names.to());
-    return new DurableEntry(direction, names.match(), names.from(), source);
+    List<Share> ofTopic =
+        shared.topics().stream()
+            .filter(it -> it.direction().isOut() && it.names().match() == names.match())
+            .filter(it -> it.names().from().equals(names.from()))
+            .toList();
+    String suffix = Durability.keySuffix(share, ofTopic, Share::durability);
+    return new DurableEntry(direction, names.match(), names.from(), source, suffix);
   }
 
   /** Returns the durable entries of a realm. */
   public static List<DurableEntry> allOf(SpanDocument shared) {
     List<DurableEntry> all = new ArrayList<>();
     for (Share share : shared.topics()) {
-      if (share.delivery() == Delivery.DURABLE && share.direction().isOut()) {
-        all.add(of(Direction.OUT, share));
+      if (share.direction().isOut() && share.delivery(Direction.OUT) == Delivery.DURABLE) {
+        all.add(of(Direction.OUT, share, shared));
       }
-      if (share.delivery() == Delivery.DURABLE && share.direction().isIn()) {
-        all.add(of(Direction.IN, share));
+      if (share.direction().isIn() && share.delivery(Direction.IN) == Delivery.DURABLE) {
+        all.add(of(Direction.IN, share, shared));
       }
     }
     return all;
@@ -38,7 +48,7 @@ public record DurableEntry(Direction direction, MatchPolicy match, String uri, U
 
   /** Returns the key under which its position is stored. */
   public String key() {
-    return direction.name().toLowerCase(Locale.ROOT) + " " + match.wireName() + " " + uri;
+    return direction.name().toLowerCase(Locale.ROOT) + " " + match.wireName() + " " + uri + suffix;
   }
 
   /** Returns whether this entry forwards every event that another one does. */

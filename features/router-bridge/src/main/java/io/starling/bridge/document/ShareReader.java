@@ -1,5 +1,6 @@
 package io.starling.bridge.document;
 
+import io.starling.kit.history.Durability;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.UriPatterns;
 import io.starling.settings.Severity;
@@ -18,7 +19,8 @@ final class ShareReader {
     Location at = keys.shared().at();
     Names names = names(keys.shared(), at);
     Direction direction = keys.shared().direction();
-    if (keys.retain() && keys.durable()) {
+    Durability durability = Durability.of(keys.durable(), direction.isOut() && !keys.retain());
+    if (keys.retain() && durability.isDurable()) {
       at.error("retain and durable cannot be combined");
     } else if (keys.retain() && direction == Direction.BOTH) {
       at.error(
@@ -26,20 +28,13 @@ final class ShareReader {
           "needs direction 'in' or 'out'; with 'both', the two sides would overwrite each other's"
               + " retained events");
     }
-    Delivery delivery =
-        keys.durable() ? Delivery.DURABLE : keys.retain() ? Delivery.RETAINED : Delivery.LIVE;
-    boolean isLiveByDefault = delivery == Delivery.LIVE && !at.has("durable");
-    return new Share(
-        names,
-        direction,
-        delivery,
-        isLiveByDefault,
-        deadLetter(keys, names, at.child("dead_letter")));
+    Optional<String> deadLetter = deadLetter(keys, names, durability, at.child("dead_letter"));
+    return new Share(names, direction, durability, keys.retain(), deadLetter);
   }
 
   static Share procedure(BridgeKeys.Procedure keys) {
     return new Share(
-        names(keys, keys.at()), keys.direction(), Delivery.LIVE, false, Optional.empty());
+        names(keys, keys.at()), keys.direction(), Durability.LIVE, false, Optional.empty());
   }
 
   private static Names names(BridgeKeys.Procedure keys, Location at) {
@@ -77,12 +72,13 @@ final class ShareReader {
     return mistake == null;
   }
 
-  private static Optional<String> deadLetter(BridgeKeys.Topic keys, Names names, Location at) {
+  private static Optional<String> deadLetter(
+      BridgeKeys.Topic keys, Names names, Durability durability, Location at) {
     String uri = keys.deadLetter();
     if (uri.isEmpty() || !checkPattern(at, MatchPolicy.EXACT, uri)) {
       return Optional.empty();
     }
-    if (!keys.durable()) {
+    if (durability == Durability.LIVE) {
       at.report(Severity.UNUSABLE, "has no effect without \"durable\": true");
     } else if (TopicMatch.matches(names.match(), Uri.of(names.from()), Uri.of(uri))) {
       at.report(

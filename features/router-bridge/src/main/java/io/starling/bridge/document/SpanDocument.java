@@ -5,6 +5,7 @@ import io.starling.settings.Secret;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What a document says of a realm.
@@ -29,5 +30,15 @@ public record SpanDocument(
   /** Returns whether the positions that were reached with a remote realm apply to this span. */
   public boolean continues(String remote) {
     return remote.equals(remoteRealm) || remote.equals(formerRemoteRealm);
+  }
+
+  /** Returns a copy in which a test decides for the topics without the key {@code durable}. */
+  SpanDocument withDefaults(Predicate<Share> isDurable) {
+    List<Share> decided =
+        topics.stream()
+            .map(it -> it.withDefault(it.durability().isDefault() && isDurable.test(it)))
+            .toList();
+    return new SpanDocument(
+        realm, remoteRealm, formerRemoteRealm, logins, secrets, runAs, decided, procedures);
   }
 }

@@ -15,6 +15,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredBridge(BridgeDocument bridge, Map<String, Map<String, String>> starts) {
 
+  /** Returns a document whose topics are durable by default if they have a start. */
+  public static StoredBridge of(BridgeDocument bridge, Map<String, Map<String, String>> starts) {
+    BridgeDocument decided =
+        bridge.withDefaults(
+            (shared, share) ->
+                starts
+                    .getOrDefault(shared.realm().text(), Map.of())
+                    .containsKey(DurableEntry.of(Direction.OUT, share, shared).key()));
+    return new StoredBridge(decided, starts);
+  }
+
   public List<Uri> realms() {
     return bridge.realms().stream().map(SpanDocument::realm).toList();
   }

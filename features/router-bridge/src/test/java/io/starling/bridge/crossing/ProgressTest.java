@@ -41,4 +41,17 @@ class ProgressTest {
     second.done(again);
     assertThat(progress.place()).isEqualTo("@1");
   }
+
+  @Test
+  void otherEventsArePassedOnlyFromThePresentPosition() {
+    Outbox<String, String> outbox = connect("@0");
+    progress.pass("@0", "@1");
+    progress.pass("@1", "@2");
+    assertThat(progress.place()).isEqualTo("@2");
+
+    outbox.done(outbox.add("event", 1, "@4"));
+    progress.pass("@2", "@3");
+
+    connect("@4");
+  }
 }

@@ -83,7 +83,7 @@ class BridgeReaderTest {
           "uri": "com.", "match": "prefix" | "uri": "com.heat." | add match: prefix
           "as": "org." | "as": "org.*" | /as (line 4)
           "password": "secret" | "password": {"file": "plant.password"} | {"secret": "NAME"}
-          "direction": "both" | "dead_letter": "org.dead" | no effect without
+          "direction": "both" | "durable": false, "dead_letter": "org.dead" | no effect without
           "direction": "both" | "durable": true, "dead_letter": "com.dead" | matches this entry's own uri
           """)
   void faultsAreTold(String written, String wrong, String told) {

@@ -282,15 +282,4 @@ class BridgeBacklogTest {
 
     assertArrives(centre, "com.ok.moved", numbers(3));
   }
-
-  @Test
-  void aLiveEntryOnADurableHistoryGetsAWarning() {
-    String implicit = document("live", "{'uri': 'com.ok.live'}");
-    String explicit = document("live", "{'uri': 'com.ok.live', 'durable': false}");
-
-    assertThat(root.call("starling.bridge.load", implicit).join().value().toString())
-        .contains("com.ok.live has a durable history");
-    assertThat(root.call("starling.bridge.load", explicit).join().value().toString())
-        .contains("warnings=[]");
-  }
 }

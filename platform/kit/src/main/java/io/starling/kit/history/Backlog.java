@@ -138,18 +138,25 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
    * @param name the reader's kind and name, such as {@code bridge centre}
    * @param deleted see {@link HistoryReader#countDeleted}
    */
-  public HistoryReader asReader(String name, Consumer<HistoryReader.Deleted> deleted) {
-    return new Reader(name, match, topic, start, history, deleted);
+  public HistoryReader asReader(
+      String name, Durability durability, Consumer<HistoryReader.Deleted> deleted) {
+    return new Reader(name, durability, match, topic, start, history, deleted);
   }
 
   private record Reader(
       String name,
+      Durability durability,
       MatchPolicy match,
       Uri topic,
       Start start,
       History history,
       Consumer<Deleted> deleted)
       implements HistoryReader {
+
+    @Override
+    public boolean needsHistory() {
+      return !durability.isDefault();
+    }
 
     @Override
     public boolean isAwaited() {

@@ -1,5 +1,6 @@
 package io.starling.kit.rule;
 
+import io.starling.kit.history.Durability;
 import io.starling.router.history.api.Place;
 import io.starling.wamp.uri.Uri;
 import java.util.Collection;
@@ -25,7 +26,7 @@ public interface BrokerRule {
   /** Returns the document as it was loaded. */
   Map<String, @Nullable Object> document();
 
-  /** Returns where each durable entry has started, by {@link OutgoingEntry#key}. */
+  /** Returns where each durable entry has started, by {@link #key}. */
   Map<String, String> starts();
 
   /** Returns the topics to which the rule can publish dead letters. */
@@ -40,9 +41,23 @@ public interface BrokerRule {
     return out().stream().filter(OutgoingEntry::isDurable).toList();
   }
 
+  /** Identifies one of the rule's entries across edits. */
+  default String key(OutgoingEntry entry) {
+    List<OutgoingEntry> ofTopic =
+        List.<OutgoingEntry>copyOf(out()).stream()
+            .filter(it -> it.key().equals(entry.key()))
+            .toList();
+    return entry.key() + Durability.keySuffix(entry, ofTopic, OutgoingEntry::durability);
+  }
+
+  /** Returns the durability that an entry has together with some {@link #starts}. */
+  default Durability durability(OutgoingEntry entry, Map<String, String> starts) {
+    return entry.durability().withDefault(starts.containsKey(key(entry)));
+  }
+
   /** Returns where a durable entry continues. */
   default String position(OutgoingEntry entry, Map<String, String> checkpoint) {
-    return checkpoint.getOrDefault(checkpointKey(entry), starts().getOrDefault(entry.key(), "now"));
+    return checkpoint.getOrDefault(checkpointKey(entry), starts().getOrDefault(key(entry), "now"));
   }
 
   /** Returns the positions of the durable entries, as a checkpoint that the caller can add to. */
@@ -61,6 +76,6 @@ public interface BrokerRule {
 
   /** Includes the start, so that an entry which is removed and added again starts afresh. */
   private String checkpointKey(OutgoingEntry entry) {
-    return entry.key() + " " + starts().get(entry.key());
+    return key(entry) + " " + starts().get(key(entry));
   }
 }

@@ -112,7 +112,10 @@ public final class BrokerRuleFeature<R extends BrokerRule> implements Feature {
         all.add(
             rules
                 .backlog(rule.content(), entry, rules.runner().checkpoint(rule))
-                .asReader(kind + " " + rule.id(), deleted -> countDeleted(rule, deleted)));
+                .asReader(
+                    kind + " " + rule.id(),
+                    entry.durability(),
+                    deleted -> countDeleted(rule, deleted)));
       }
     }
     return all;

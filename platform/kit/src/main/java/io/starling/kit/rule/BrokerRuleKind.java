@@ -73,7 +73,7 @@ public interface BrokerRuleKind<R extends BrokerRule> extends DocumentKind<R> {
     return rule.starts();
   }
 
-  /** Returns the rule with other {@link BrokerRule#starts}. */
+  /** Returns the rule with other starts, and the {@link BrokerRule#durability} that follows. */
   @Override
   R withState(R rule, Map<String, String> starts);
 

@@ -14,6 +14,7 @@ import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.history.Clearings;
+import io.starling.kit.history.DurabilityDefaults;
 import io.starling.kit.history.DurableHistories;
 import io.starling.kit.history.Pending;
 import io.starling.kit.job.JobRunner;
@@ -27,6 +28,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -35,7 +37,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Threads: safe for all.
  */
-final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
+final class BrokerRules<R extends BrokerRule>
+    implements DocumentHandler<R>, DurabilityDefaults.Contents<R> {
 
   private final BrokerDriver<R> bridge;
   private final BrokerRuleKind<R> kind;
@@ -46,6 +49,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
   private final OtherFeatures features;
   private final JobRunner<R, BrokerRuleJob> runner;
   private final DocumentStore<R> documents;
+  private final DurabilityDefaults<R> defaults;
   private final RealmBindings<R> bindings;
   private final LiveEvents liveEvents;
   private final Clearings clearings;
@@ -72,6 +76,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
     this.clearings = new Clearings(realms);
     this.runner = new JobRunner<>(cluster, realms, kind.name(), this::run);
     this.documents = new DocumentStore<>(kind, realms.documents(), this);
+    this.defaults = new DurabilityDefaults<>(cluster, realms, documents, runner, this);
     documents.open();
   }
 
@@ -82,12 +87,14 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
   void start(Router started) {
     router.complete(started);
     bridge.files().loadInto(documents);
+    defaults.start();
     setRunning(true);
     cluster.followNodes(_ -> updateSubscriptions());
     runner.start();
   }
 
   void stop() {
+    defaults.stop();
     runner.stop();
     setRunning(false);
   }
@@ -191,6 +198,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
       }
     }
     runner.changed(changes);
+    defaults.reviewSoon();
     updateSubscriptions();
   }
 
@@ -205,12 +213,13 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
     switch (edit.action()) {
       case LOAD -> {
         checkAllowed(edit);
-        findDiscards(edit, edit.document().content().durableEntries());
-        edit.store(edit.document().with(withStarts(edit)));
+        R rule = withStarts(edit);
+        findDiscards(edit, rule.starts().keySet());
+        edit.store(edit.document().with(rule));
         warn(edit);
         bridge.prepare(edit);
       }
-      case DELETE -> findDiscards(edit, List.of());
+      case DELETE -> findDiscards(edit, Set.of());
       case PAUSE, RESUME -> {}
     }
   }
@@ -271,7 +280,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
     }
   }
 
-  private void findDiscards(Edit<R> edit, List<? extends OutgoingEntry> kept) {
+  private void findDiscards(Edit<R> edit, Set<String> keptKeys) {
     Document<R> before = edit.before();
     if (before == null) {
       return;
@@ -279,8 +288,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
     Subject loser =
         edit.action() == Edit.Action.DELETE ? subject(before).afterDeletion() : subject(before);
     for (OutgoingEntry entry : before.content().durableEntries()) {
-      if (kept.stream().noneMatch(it -> it.key().equals(entry.key()))
-          && hasHistory(before.content(), entry)) {
+      if (!keptKeys.contains(before.content().key(entry)) && hasHistory(before.content(), entry)) {
         Pending pending =
             backlog(before.content(), entry, runner.checkpoint(before)).count().join();
         if (!pending.isEmpty()) {
@@ -300,17 +308,47 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
     R rule = edit.document().content();
     Map<String, String> before =
         edit.before() == null ? Map.of() : edit.before().content().starts();
-    Map<String, String> starts = new HashMap<>();
-    for (OutgoingEntry entry : rule.durableEntries()) {
-      String start = before.get(entry.key());
-      starts.put(entry.key(), start != null ? start : startOf(entry, edit));
-    }
-    return kind.withState(rule, starts);
+    return kind.withState(rule, starts(rule, before, defaults.ofLoad(edit), edit.call() == null));
   }
 
-  private String startOf(OutgoingEntry entry, Edit<R> edit) {
-    Realm realm = realms.directory().realm(edit.document().realm());
-    return edit.call() == null
+  @Override
+  public List<DurabilityDefaults.Entry> outgoingEntries(R rule) {
+    return rule.out().stream().map(entry -> describe(rule, entry, rule.starts())).toList();
+  }
+
+  private static DurabilityDefaults.Entry describe(
+      BrokerRule rule, OutgoingEntry entry, Map<String, String> starts) {
+    return new DurabilityDefaults.Entry(
+        rule.realm(), entry.match(), entry.topic(), rule.durability(entry, starts));
+  }
+
+  @Override
+  public R withDecision(R rule, DurabilityDefaults.Decision decision) {
+    Map<String, String> state = new HashMap<>(rule.starts());
+    rule.out().forEach(entry -> state.remove(rule.key(entry)));
+    state.putAll(starts(rule, rule.starts(), decision, false));
+    return kind.withState(rule, state);
+  }
+
+  /** Returns the starts of the entries that are to be durable, keeping those that exist. */
+  private Map<String, String> starts(
+      R rule,
+      Map<String, String> before,
+      DurabilityDefaults.Decision decision,
+      boolean isFromFile) {
+    Map<String, String> starts = new HashMap<>();
+    for (OutgoingEntry entry : rule.out()) {
+      if (decision.isDurable(describe(rule, entry, before))) {
+        String start = before.get(rule.key(entry));
+        starts.put(rule.key(entry), start != null ? start : startOf(rule, entry, isFromFile));
+      }
+    }
+    return starts;
+  }
+
+  private String startOf(R rule, OutgoingEntry entry, boolean isFromFile) {
+    Realm realm = realms.directory().realm(rule.realm());
+    return isFromFile
         ? Backlog.declaredStart(router.join(), realm, entry.match(), entry.topic())
         : Backlog.end(router.join(), realm, entry.match(), entry.topic());
   }

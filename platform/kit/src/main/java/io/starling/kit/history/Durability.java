@@ -1,0 +1,64 @@
+package io.starling.kit.history;
+
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Whether an outgoing entry of a bridge or rule reads a durable history, and why. */
+public enum Durability {
+  /** The document says so, or has a setting that rules the other choice out. */
+  LIVE,
+  /** The document says so. */
+  DURABLE,
+  /** The document does not say, and {@link DurabilityDefaults} has not made the entry durable. */
+  LIVE_BY_DEFAULT,
+  /** The document does not say, and a durable history covers the entry. */
+  DURABLE_BY_DEFAULT;
+
+  /**
+   * Returns what a document says.
+   *
+   * @param durable the entry's key of that name
+   * @param isPossible whether the entry's other keys allow it to be durable
+   */
+  public static Durability of(@Nullable Boolean durable, boolean isPossible) {
+    if (durable == null) {
+      return isPossible ? LIVE_BY_DEFAULT : LIVE;
+    }
+    return durable ? DURABLE : LIVE;
+  }
+
+  public boolean isDurable() {
+    return this == DURABLE || this == DURABLE_BY_DEFAULT;
+  }
+
+  public boolean isDefault() {
+    return this == LIVE_BY_DEFAULT || this == DURABLE_BY_DEFAULT;
+  }
+
+  /** Returns the durability under another default. What a document says stays. */
+  public Durability withDefault(boolean isDurable) {
+    if (!isDefault()) {
+      return this;
+    }
+    return isDurable ? DURABLE_BY_DEFAULT : LIVE_BY_DEFAULT;
+  }
+
+  /**
+   * Returns what sets the position of an entry apart from those of other entries for its topic. It
+   * is empty for the first entry, and for one that says {@code durable: true}.
+   */
+  public static <E> String keySuffix(E entry, List<E> ofTopic, Function<E, Durability> durability) {
+    if (!durability.apply(entry).isDefault()) {
+      return "";
+    }
+    long earlier =
+        ofTopic.stream().map(durability).filter(DURABLE::equals).count()
+            + ofTopic.stream()
+                .takeWhile(other -> !other.equals(entry))
+                .map(durability)
+                .filter(Durability::isDefault)
+                .count();
+    return earlier == 0 ? "" : " #" + (earlier + 1);
+  }
+}
