@@ -5,7 +5,6 @@ import io.starling.administration.Explainer;
 import io.starling.administration.backup.EventArchive;
 import io.starling.events.EventStorage.Name;
 import io.starling.events.backup.EventBackup;
-import io.starling.events.consumer.ConsumerFeature;
 import io.starling.events.erasure.EraseProcedure;
 import io.starling.events.erasure.Eraser;
 import io.starling.events.reading.ReadProcedure;
@@ -45,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -75,9 +75,18 @@ public final class EventFeature implements Feature, StoredData {
   private final RecoverableHistories recoverable;
   private final CompletableFuture<Router> started = new CompletableFuture<>();
 
-  /** Makes the feature of a node, and reads the retained events. */
+  /**
+   * Makes the feature of a node, and reads the retained events.
+   *
+   * @param consumers returns the saved positions of a history's consumers
+   * @param deadLetters see {@link HistoryContext#deadLetters}
+   */
   public EventFeature(
-      EventSettings settings, FeatureContext node, Path folder, ConsumerFeature consumers) {
+      EventSettings settings,
+      FeatureContext node,
+      Path folder,
+      Function<Name, List<Place>> consumers,
+      Function<Name, List<Place>> deadLetters) {
     this.node = node;
     this.directory = node.realms().directory();
     this.eraser = new Eraser(node.realms().secrets());
@@ -113,12 +122,12 @@ public final class EventFeature implements Feature, StoredData {
 
               @Override
               public List<Place> readers(Name history) {
-                return bridges.addedTo(consumers.places(history), history);
+                return bridges.addedTo(consumers.apply(history), history);
               }
 
               @Override
               public List<Place> deadLetters(Name history) {
-                return consumers.deadLetters(history);
+                return deadLetters.apply(history);
               }
 
               @Override

@@ -26,7 +26,11 @@ public final class EventProvider implements FeatureProvider<EventSettings> {
   public Feature open(EventSettings settings, FeatureContext node) {
     ConsumerFeature consumers = (ConsumerFeature) node.features().feature(ConsumerProvider.class);
     return node.folders()
-        .keep(EventFeature.FOLDER, folder -> new EventFeature(settings, node, folder, consumers));
+        .keep(
+            EventFeature.FOLDER,
+            folder ->
+                new EventFeature(
+                    settings, node, folder, consumers::places, consumers::deadLetters));
   }
 
   @Override
