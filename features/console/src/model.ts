@@ -1175,7 +1175,7 @@ export type History = {
   size: string | number
   stored_bytes: number
   stored_events: number
-  time: string
+  time?: string
   uri: string
   zone_replication?: string
 }
@@ -1201,7 +1201,7 @@ export type HistorySettings = {
   full?: string
   match: string
   size: string | number
-  time: string
+  time?: string
   uri: string
   zone_replication?: string
 }
