@@ -10,6 +10,7 @@ import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.Capability;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -110,21 +111,26 @@ public final class DurabilityDefaults<T> {
    * before it knows its members' versions, so {@link #start} decides for a document that exists.
    */
   public Decision ofLoad(Edit<T> edit) {
-    return decision((edit.call() != null || edit.before() == null) && !hasOlderMember());
+    boolean mayBecomeDurable = (edit.call() != null || edit.before() == null) && !hasOlderMember();
+    return decision(edit.realms(realms.directory()), mayBecomeDurable);
   }
 
   private Decision decision(boolean mayBecomeDurable) {
+    return decision(realms.directory(), mayBecomeDurable);
+  }
+
+  private static Decision decision(SecurityDirectory directory, boolean mayBecomeDurable) {
     return entry -> {
       Durability present = entry.durability();
       return present.isDefault()
-          ? (mayBecomeDurable || present.isDurable()) && isStored(entry)
+          ? (mayBecomeDurable || present.isDurable()) && isStored(directory, entry)
           : present.isDurable();
     };
   }
 
   /** No history stores the router's own events. */
-  private boolean isStored(Entry entry) {
-    Realm realm = realms.directory().realm(entry.realm());
+  private static boolean isStored(SecurityDirectory directory, Entry entry) {
+    Realm realm = directory.realm(entry.realm());
     Uri topic = entry.topic();
     return !topic.isInNamespace("wamp")
         && !topic.isInNamespace("starling")
