@@ -2,7 +2,7 @@ package io.starling.events;
 
 import io.starling.events.EventStorage.Name;
 import io.starling.kit.OtherFeatures;
-import io.starling.kit.history.SavedPosition;
+import io.starling.kit.SavedPosition;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;

@@ -4,7 +4,6 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
 import io.starling.kit.document.DocumentStore;
-import io.starling.kit.history.SavedPosition;
 import io.starling.kit.http.ClientTls;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;

@@ -1,7 +1,6 @@
 package io.starling.kit;
 
 import io.starling.administration.HistoryReader;
-import io.starling.kit.history.SavedPosition;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Set;

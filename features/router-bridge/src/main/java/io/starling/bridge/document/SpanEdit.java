@@ -1,6 +1,6 @@
 package io.starling.bridge.document;
 
-import io.starling.kit.history.SavedPosition;
+import io.starling.kit.SavedPosition;
 import io.starling.router.history.api.Start;
 import io.starling.wamp.uri.Uri;
 import java.util.List;

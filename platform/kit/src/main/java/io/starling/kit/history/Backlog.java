@@ -1,6 +1,7 @@
 package io.starling.kit.history;
 
 import io.starling.administration.HistoryReader;
+import io.starling.kit.SavedPosition;
 import io.starling.router.Router;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;

@@ -1,4 +1,4 @@
-package io.starling.kit.history;
+package io.starling.kit;
 
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
