@@ -96,7 +96,7 @@ class LargeRealmTest extends NodeCommands {
     Files.writeString(exported, done("export", "com.many", "--json"));
     assertThat(done("diff", "--prune", exported.toString())).isEqualTo("nothing differs\n");
 
-    done("backup", "create", "many.backup");
+    done("backup", "create", "many.backup", "--no-events");
     done("realm", "delete", "com.many", "--force");
     assertThat(done("backup", "restore", "many.backup").lines()).hasSize(1 + 2 + USERS);
     assertThat(done("diff", "--prune", file)).isEqualTo("nothing differs\n");

@@ -177,6 +177,20 @@ class RealmFilesTest extends NodeCommands {
   }
 
   @Test
+  void aDelayIsComparedWithTheHistoryOfTheSameFile() throws IOException {
+    String shop =
+        """
+        uri: shop
+        event_history: [{uri: com.sold, durable: true, time: %s}]
+        consumers: [{name: billing, topic: com.sold, procedure: com.bill, delay: %s}]
+        """;
+
+    assertRefused("delay", realms(shop.formatted("1d", "2d")));
+    assertApplies(realms(shop.formatted("3d", "2d")));
+    assertApplies(realms(shop.formatted("5d", "4d")));
+  }
+
+  @Test
   void aUserWhoMayOnlyApplyChangesNothingEither() throws IOException {
     String password = file("password", "open sesame\n").toString();
     done("user", "add", "starling.master", "ci", "--password-file", password);

@@ -17,12 +17,10 @@ public final class ApplyPreview {
   private final SecurityDirectory draft;
   private final Map<RealmSection, RealmSection.Comparison> comparisons = new HashMap<>();
   private final Map<Uri, Long> documentMemory = new HashMap<>();
+  private final Map<String, Long> storeGrowth = new HashMap<>();
 
   /** The steps so far, for a preview that continues over several calls. */
   long steps;
-
-  /** The bytes that the store gains, by realm. */
-  final Map<String, Long> storeGrowth = new HashMap<>();
 
   ApplyPreview(SecurityDirectory present) {
     this.draft = present.draft();
@@ -31,6 +29,11 @@ public final class ApplyPreview {
   /** Returns the realms. */
   public SecurityDirectory directory() {
     return draft;
+  }
+
+  /** Returns the bytes that the store gains by realm, to which each check of its quota adds. */
+  public Map<String, Long> storeGrowth() {
+    return storeGrowth;
   }
 
   /** Adds to the memory that a realm's documents gain, and returns the sum. */

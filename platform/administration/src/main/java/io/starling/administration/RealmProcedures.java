@@ -372,16 +372,11 @@ final class RealmProcedures {
     SecurityDirectory realms = preview.directory();
     Changes changes = context.changes();
     if (!difference.items().isEmpty()) {
-      changes.checkRoom(realms, preview.storeGrowth, (draft, _) -> difference.apply(draft));
+      changes.checkRoom(realms, preview.storeGrowth(), difference::apply);
     }
     apply(realms, call, difference);
     changes.check(realms);
-    List<RealmSection.Difference> ofSections = sections.compare(preview, call, whole);
-    for (RealmSection.Difference section : ofSections) {
-      changes.checkRoom(
-          realms, preview.storeGrowth, (_, writing) -> section.entries().accept(writing));
-    }
-    return ofSections;
+    return sections.compare(preview, call, whole);
   }
 
   private Object apply(AdminCall call) {

@@ -1,10 +1,8 @@
 package io.starling.administration;
 
-import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A list of a feature's documents in {@code export}, {@code diff} and {@code apply}. */
@@ -14,11 +12,9 @@ public interface RealmSection {
    * What applying a section would change.
    *
    * @param items rows with {@code action}, {@code kind}, {@code name} and {@code changes}
-   * @param entries writes the documents' store entries, so that they can be measured
    * @param apply makes the changes, once the realm itself has been applied
    */
-  record Difference(
-      List<Map<String, String>> items, Consumer<SecretStore.Writing> entries, Runnable apply) {}
+  record Difference(List<Map<String, String>> items, Runnable apply) {}
 
   /** Compares lists of documents, each with the result of the earlier ones. */
   @FunctionalInterface

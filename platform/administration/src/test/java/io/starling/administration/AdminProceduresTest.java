@@ -65,9 +65,8 @@ class AdminProceduresTest extends AdminProceduresFixture {
 
     assertThat(call(MASTER, "admin", "starling.realm.apply", Map.of("purge", true), shop))
         .isEqualTo(
-            "wamp.error.invalid_argument: unknown keyword purge; known here: force, keep_groups,"
-                + " keep_users, limit, prune,"
-                + " uploaded");
+            "wamp.error.invalid_argument: unknown keyword purge; known here: dry_run, force,"
+                + " keep_groups, keep_users, limit, prune, step, uploaded");
     assertThat(call(MASTER, "admin", "bondy.realm.list", Map.of("purge", true)))
         .isInstanceOf(List.class);
     assertThat(call(MASTER, "admin", "bondy.user.delete", Map.of("dry_run", true), SHOP, "ada"))

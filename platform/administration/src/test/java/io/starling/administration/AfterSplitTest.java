@@ -212,7 +212,8 @@ class AfterSplitTest {
   void aBackupCanBeRestoredAndTellsWhatDoesNotGoTogether() throws IOException {
     split();
     List<String> findings = Findings.of(here.directory);
-    assertThat(here.call("backup.create", Map.of(), Map.of("filename", "b")).answer())
+    assertThat(
+            here.call("backup.create", Map.of(), Map.of("filename", "b", "events", false)).answer())
         .isInstanceOf(Map.class);
 
     TestCall same = here.call("backup.restore", Map.of(), "b");

@@ -49,8 +49,8 @@ class ApplyCommandTest {
       assertThat(run.err()).isEmpty();
       assertThat(calls)
           .containsExactly(
-              "starling.realm.diff 1",
-              "starling.realm.diff 1",
+              "starling.realm.apply 1",
+              "starling.realm.apply 1",
               "starling.realm.apply " + Listing.PART,
               "starling.realm.apply " + Listing.PART);
     }

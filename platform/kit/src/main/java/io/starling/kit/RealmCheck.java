@@ -54,7 +54,7 @@ public record RealmCheck(List<ConfigProblem> errors, List<ConfigProblem> warning
   /** A later part of a file replaces an earlier part's document of the same realm and id. */
   private static <T> void checkDocuments(
       DocumentKind<T> kind, List<Map<String, @Nullable Object>> realms, List<RealmCheck> checks) {
-    record Listed<T>(Document<T> document, RealmCheck check, int index) {}
+    record Listed<C>(Document<C> document, RealmCheck check, int index) {}
     Map<DocumentId, Listed<T>> all = new LinkedHashMap<>();
     for (int i = 0; i < realms.size(); i++) {
       Map<String, @Nullable Object> realm = realms.get(i);

@@ -1,11 +1,9 @@
 package io.starling.security.directory;
 
-import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +45,7 @@ public interface Changes {
    * @param growth the bytes that those changes add to each realm; this adds the change's own
    */
   default void checkRoom(
-      SecurityDirectory base,
-      Map<String, Long> growth,
-      BiConsumer<SecurityDirectory, SecretStore.Writing> change) {}
+      SecurityDirectory base, Map<String, Long> growth, Consumer<SecurityDirectory> change) {}
 
   /**
    * Deletes the stored events of a history on all nodes, including those that are offline. Inside

@@ -1,11 +1,9 @@
 package io.starling.security.directory;
 
-import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +32,7 @@ public record CheckedChanges(Changes inner, Consumer<SecurityDirectory> rule) im
 
   @Override
   public void checkRoom(
-      SecurityDirectory base,
-      Map<String, Long> growth,
-      BiConsumer<SecurityDirectory, SecretStore.Writing> change) {
+      SecurityDirectory base, Map<String, Long> growth, Consumer<SecurityDirectory> change) {
     inner.checkRoom(base, growth, change);
   }
 

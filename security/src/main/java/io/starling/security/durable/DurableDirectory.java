@@ -35,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -271,6 +272,15 @@ public final class DurableDirectory implements Changes {
 
   @Override
   public void checkRoom(
+      SecurityDirectory base, Map<String, Long> growth, Consumer<SecurityDirectory> change) {
+    checkRoom(base, growth, (draft, _) -> change.accept(draft));
+  }
+
+  void checkRoom(Map<String, Long> growth, Consumer<SecretStore.Writing> change) {
+    checkRoom(directory, growth, (_, writing) -> change.accept(writing));
+  }
+
+  private void checkRoom(
       SecurityDirectory base,
       Map<String, Long> growth,
       BiConsumer<SecurityDirectory, SecretStore.Writing> change) {

@@ -4,7 +4,9 @@ import io.starling.security.directory.Change;
 import io.starling.security.token.BuiltMemory;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
+import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,11 @@ public final class DurableSecrets implements SecretStore {
   /** Keeps them where a directory is kept. */
   public DurableSecrets(DurableDirectory durable) {
     this.durable = durable;
+  }
+
+  @Override
+  public void checkRoom(Map<String, Long> growth, Consumer<Writing> change) {
+    durable.checkRoom(growth, change);
   }
 
   @Override

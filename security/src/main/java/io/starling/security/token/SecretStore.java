@@ -4,8 +4,10 @@ import io.starling.security.directory.Change;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +106,9 @@ public interface SecretStore {
   default BuiltMemory builtMemory() {
     return BuiltMemory.UNLIMITED;
   }
+
+  /** Like {@link io.starling.security.directory.Changes#checkRoom}, for a change of entries. */
+  default void checkRoom(Map<String, Long> growth, Consumer<Writing> change) {}
 
   /** Returns how often a realm of this name was removed, as far as this node knows. */
   default int incarnation(Uri realm) {

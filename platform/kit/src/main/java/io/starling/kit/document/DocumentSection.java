@@ -144,7 +144,6 @@ final class DocumentSection<T> implements RealmSection {
     DocumentEditor<T> editor = store.editorWith(seen);
     return new Difference(
         edits.stream().map(this::item).toList(),
-        writing -> edits.forEach(edit -> write(edit, writing)),
         () -> {
           if (!pruned.isEmpty()) {
             run(call, () -> editor.change(Action.DELETE, () -> find(pruned), request));
@@ -186,6 +185,9 @@ final class DocumentSection<T> implements RealmSection {
     if (planned.getFirst().action() == Action.LOAD) {
       growth.forEach(store.memory()::requireRoom);
     }
+    context
+        .store()
+        .checkRoom(preview.storeGrowth(), writing -> edits.forEach(edit -> write(edit, writing)));
     edits.forEach(basis::add);
   }
 

@@ -62,17 +62,17 @@ public final class Edit<T> {
 
   /** Returns the documents of all realms that will exist after the edits of one operation. */
   public static <T> List<Document<T>> result(List<Edit<T>> edits) {
-    return result(edits, edits.getFirst().existing());
+    return after(edits, edits.getFirst().existing());
   }
 
   /** Like {@link #result(List)}, for one realm. */
   public static <T> List<Document<T>> resultIn(Uri realm, List<Edit<T>> edits) {
-    return result(edits, edits.getFirst().basis.in(realm)).stream()
+    return after(edits, edits.getFirst().basis.in(realm)).stream()
         .filter(document -> document.realm().equals(realm))
         .toList();
   }
 
-  private static <T> List<Document<T>> result(List<Edit<T>> edits, Collection<Document<T>> stored) {
+  private static <T> List<Document<T>> after(List<Edit<T>> edits, Collection<Document<T>> stored) {
     Map<DocumentId, Document<T>> all = new LinkedHashMap<>();
     stored.forEach(document -> all.put(DocumentId.of(document), document));
     for (Edit<T> edit : edits) {
