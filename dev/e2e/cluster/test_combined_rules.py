@@ -184,7 +184,7 @@ BREACHES = {
         'a kill after later noisy events have arrived': [loss(Realm.NOISY), absence(Cause.KILL, start=LOST_AT + 20)],
         "a link below its limit, at the subscriber's": [LINK_LOSS, overload(Realm.NOISY, 15)],
         'a modest burst for two nodes with a small heap': [overload(Realm.NOISY, 12), subscriber_on_c, LINK_LOSS, heap(128)],
-        'a few relayed sessions': [relayed_subscribers(50), LINK_LOSS],
+        'one event for many relayed sessions': [loss(Realm.NOISY), relayed_subscribers(500)],
         'a slow link below its limit': [LINK_LOSS, sick(Cause.SLOW_LINK, 'b')],
     },
     'events-keep-their-order': {
@@ -288,7 +288,7 @@ EXCUSED = {
     'a retained event just before a lost disk': [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.KILL, loses_disk=True)],
     "a loss at the link's limit": [LINK_LOSS, overload(Realm.NOISY, 16)],
     "a loss at the limit of the links' memory": [overload(Realm.NOISY, 12), subscriber_on_c, LINK_LOSS, heap(64)],
-    'a loss of many relayed sessions': [relayed_subscribers(500), LINK_LOSS],
+    'many events for many relayed sessions': [loss(Realm.NOISY), overload(Realm.NOISY, 7), relayed_subscribers(1_000)],
     'MQTT messages in order': [panel()],
     'MQTT without QoS 0, with a repetition, and without the will': [panel(commands=(1, 3, 1), online=(True,))],
     'an MQTT subscriber that has lost its node': [panel(commands=(), shows_new_value=False, ended=LOST_AT)],

@@ -37,6 +37,13 @@ class Backlogs:
     def of_node(self, node: str | None, second: int) -> int:
         return sum(self.of_reader(visit, second) for visit in self._visits if node in visit.nodes and visit.ended >= second)
 
+    def of_relay(self, link: Link, second: int) -> int:
+        """The sessions that one link relays share each waiting event's payload."""
+        readers = [visit for visit in self._visits if (visit.node, visit.relay) == link and visit.ended >= second]
+        shared = max((self._event_bytes(reader, second) for reader in readers), default=0)
+        deliveries = sum(len(self._unread_events(reader, second)) for reader in readers)
+        return shared + deliveries * MESSAGE_OVERHEAD_BYTES + sum(_bytes(call) for reader in readers for call in self._unread_calls(reader, second))
+
     def of_links(self, nodes: Collection[str | None], second: int) -> dict[Link, int]:
         """An event crosses a link once for all subscribers of a node, but once more for each relayed one, and for its replica."""
         links: dict[Link, int] = collections.defaultdict(int)
@@ -68,11 +75,15 @@ class Backlogs:
         return (call for call in self._calls.get(reader, []) if call.sent <= second + 2 and second <= _unread_until(call))
 
     def _event_bytes(self, reader: Visit, second: int) -> int:
+        unread = self._unread_events(reader, second)
+        return max(0, self._totals[unread.stop] - self._totals[unread.start])
+
+    def _unread_events(self, reader: Visit, second: int) -> range:
         unread_since = max(reader.subscribed, second - SILENCE_SECONDS)
         if recent := [earlier for earlier in range(second - SILENCE_SECONDS, second) if earlier in reader.progress]:
             stream, number = reader.progress[recent[-1]]
             unread_since = self._streams[stream][number].sent
-        return max(0, self._totals[bisect.bisect(self._sent, second + 2)] - self._totals[bisect.bisect(self._sent, unread_since)])
+        return range(bisect.bisect(self._sent, unread_since), bisect.bisect(self._sent, second + 2))
 
 
 def _bytes(request: Request) -> int:

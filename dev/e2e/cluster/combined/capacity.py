@@ -25,16 +25,16 @@ class Capacity:
         self._ledger, self._backlogs = ledger, Backlogs(traffic)
         self._of_reader = functools.cache(self._backlogs.of_reader)
         self._of_node = functools.cache(self._backlogs.of_node)
+        self._of_relay = functools.cache(self._backlogs.of_relay)
         self._of_store = functools.cache(self._backlogs.of_store)
         self._of_links = functools.cache(self._count_links)
 
     def may_drop_events(self, publisher: Visit, reader: Visit, second: int) -> bool:
-        """A relayed session counts its realm's queue between the nodes as its own backlog."""
-        own = self._of_reader(reader, second)
+        """A relayed session counts the waiting messages of all sessions on its link as its own backlog."""
+        own = self._of_relay((reader.node, reader.relay), second) if reader.relay else self._of_reader(reader, second)
         return ((reader.has_overflowed and own >= OUTBOUND_SOFT_BYTES)
                 or own >= MAILBOX_BYTES
-                or self._is_full((publisher.node, reader.node), second, LINK_QUEUE_BYTES)
-                or self._is_full((reader.node, reader.relay), second, OUTBOUND_SOFT_BYTES))
+                or self._is_full((publisher.node, reader.node), second, LINK_QUEUE_BYTES))
 
     def may_disconnect(self, reader: Visit) -> bool:
         """Looks back a few seconds, because a client reads what is on its way before it sees the end."""
