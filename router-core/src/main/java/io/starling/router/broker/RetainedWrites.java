@@ -259,8 +259,10 @@ public final class RetainedWrites {
     long nanos = TimeUnit.MILLISECONDS.toNanos(how.millis());
     retained.put(new Change(event.topic(), how.stamp(), event, nanos), loop.now());
     for (RemoteNode node : loop.nodes().nodes()) {
-      node.send(
-          loop.index(), event.toNodes(clusterName, how.stamp(), how.millis()), WhenFull.FAIL_LAST);
+      // A node with a full queue gets the value at the next comparison of digests.
+      var _ =
+          node.send(
+              loop.index(), event.toNodes(clusterName, how.stamp(), how.millis()), WhenFull.SHED);
     }
   }
 
