@@ -188,7 +188,8 @@ final class BridgedRouter implements AutoCloseable {
 
   /** Publishes without a wait for the router. */
   void publishUnasked(String topic, List<?> args) {
-    CompletableFuture<?> _ = publisher.publish(PublishRequest.to(topic).withArgs(args));
+    CompletableFuture<?> _ =
+        publisher.publish(PublishRequest.to(topic).withArgs(args).withAcknowledge(false));
   }
 
   /** Calls a procedure, for its positional results. */

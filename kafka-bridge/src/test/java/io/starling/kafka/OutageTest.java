@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.PublishRequest;
 import io.starling.documents.json.Json;
+import io.starling.kafka.spool.Spool;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.testing.FullTier;
@@ -17,6 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -39,6 +43,8 @@ class OutageTest {
         "action": {"topic": "log", "key": "all", "value": "{{event.args}}",
           "options": {"acknowledge": true}}}]}
       """;
+
+  private static final String DEFAULT_RULES = RULES.replace("\"acknowledge\": true", "");
 
   @TempDir Path directory;
 
@@ -181,32 +187,81 @@ class OutageTest {
     }
   }
 
-  /**
-   * Also what Kafka has not confirmed. A copy of the folder stands for what a killed node leaves.
-   */
+  private static void publishAcknowledged(BridgedRouter router, int from, int to) {
+    upTo(to).subList(from, to).stream()
+        .map(number -> PublishRequest.to("com.log").withArgs(number).withAcknowledge())
+        .map(router.client()::publish)
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  /** A copy of the folder stands for what a killed node leaves. */
   @Test
   @LongTier
-  void whatWaitsOutlivesAKilledNode() throws IOException {
+  void acknowledgedEventsOutliveAKilledBrokerAndAKilledNode() throws IOException {
     MemorySecrets rules = new MemorySecrets(new SecurityDirectory());
     Path spool = directory.resolve("spool");
     Path left = directory.resolve("left");
     try (TestBroker broker = new TestBroker(directory.resolve("broker")).start()) {
       try (BridgedRouter router =
           new BridgedRouter(broker.address(), rules, spool, 1 << 30, false)) {
-        router.load(RULES);
-        publish(router, 0, 20);
-        await().atMost(SOON).until(() -> router.measured("sent") == 20);
+        router.load(DEFAULT_RULES);
+        publishAcknowledged(router, 0, 20);
+        await()
+            .atMost(SOON)
+            .until(() -> router.measured("sent") == 20 && router.measured("spool.bytes") == 0);
         broker.kill();
-        publish(router, 20, 220);
-        await().atMost(SOON).until(() -> router.measured("spooled") > 0);
-        await().atMost(SOON).until(() -> router.measured("waiting.bytes") == 0);
+        publishAcknowledged(router, 20, 220);
         copy(spool.resolve("default"), left.resolve("default"));
       }
       broker.start();
+      try (BridgedRouter router = new BridgedRouter(broker.address(), rules, left, 1 << 30, false);
+          OtherSide kafka = new OtherSide(broker.address())) {
+        publishAcknowledged(router, 220, 221);
+        assertThat(numbers(kafka.read("log", 221))).isEqualTo(upTo(221));
+      }
+    }
+  }
+
+  /** The producer blocks for a second at a time, which must not pace the publisher. */
+  @Test
+  void eventsOfSeveralRulesAreOnDiskWhenTheyAreAcknowledged() throws IOException {
+    MemorySecrets rules = new MemorySecrets(new SecurityDirectory());
+    Path spool = directory.resolve("spool");
+    Path left = directory.resolve("left");
+    String first = DEFAULT_RULES.replace("\"topic\": \"log\"", "\"topic\": \"one\"");
+    try (LateBroker broker = new LateBroker()) {
+      try (BridgedRouter router =
+          new BridgedRouter(broker.address(), rules, spool, 1 << 30, false)) {
+        router.load(first);
+        router.load(first.replace("\"log\"", "\"two\"").replace("\"one\"", "\"two\""));
+        long begin = System.nanoTime();
+        IntStream.range(0, 40).forEach(i -> publishAcknowledged(router, i, i + 1));
+        copy(spool.resolve("default"), left.resolve("default"));
+        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(30));
+      }
+      assertThat(Spool.isThere(left.resolve("default"))).isTrue();
+      broker.start();
       try (BridgedRouter _ = new BridgedRouter(broker.address(), rules, left, 1 << 30, false);
           OtherSide kafka = new OtherSide(broker.address())) {
-        assertThat(numbers(kafka.read("log", 220))).isEqualTo(upTo(220));
+        assertThat(numbers(kafka.read("one", 40))).isEqualTo(upTo(40));
+        assertThat(numbers(kafka.read("two", 40))).isEqualTo(upTo(40));
       }
+    }
+  }
+
+  @Test
+  void anEventThatCannotBecomeARecordFailsUnlessItComesFromMqtt() throws IOException {
+    try (LateBroker broker = new LateBroker();
+        BridgedRouter router = new BridgedRouter(broker.address())) {
+      router.load(DEFAULT_RULES.replace("\"all\"", "\"{{event.kwargs.missing}}\""));
+
+      assertThatThrownBy(() -> router.publish("com.log", List.of(1L), Map.of()))
+          .hasMessageContaining("starling.error.kafka_failed");
+      PublishRequest ofDevice =
+          PublishRequest.to("com.log").withAttributes(Map.of("x_mqtt", Map.of("qos", 1)));
+      router.client().publish(ofDevice.withAcknowledge()).join();
+      assertThat(router.lost("log")).isEqualTo(Map.of("send_failed", 2L));
     }
   }
 
@@ -252,13 +307,16 @@ class OutageTest {
       Path spool = directory.resolve("spool").resolve("default");
       Files.delete(spool);
 
-      router.publish("com.log", List.of(0L), Map.of());
+      CompletableFuture<?> first =
+          router.client().publish(PublishRequest.to("com.log").withArgs(0).withAcknowledge());
       await()
           .atMost(SOON)
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> router.publish("com.log", List.of(1L), Map.of()))
-                      .hasMessageContaining("unavailable"));
+          .until(
+              () -> {
+                router.publishUnasked("com.log", List.of(1L));
+                return router.measured("refused") > 0;
+              });
+      assertThat(first.state()).isNotEqualTo(Future.State.SUCCESS);
       int taken = (int) router.measured("spooled");
       Files.createDirectory(spool);
 
@@ -276,7 +334,8 @@ class OutageTest {
       try (router) {
         router.load(RULES.replace("true", "false"));
         Files.delete(directory.resolve("spool/default"));
-        router.publish("com.log", List.of(0L), Map.of());
+        router.publishUnasked("com.log", List.of(0L));
+        router.publish("com.end", List.of(), Map.of());
       }
 
       assertThat(router.losses.all())

@@ -6,7 +6,9 @@ import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,13 +17,19 @@ import org.slf4j.LoggerFactory;
 /**
  * The records that wait on disk, and what happens when the disk has no more room for them.
  *
- * <p>Threads: belongs to the writer's thread, but for {@link #hasRoom} and {@link #bytes}.
+ * <p>Threads: safe for all, but only the writer's thread hands over. No lock is held during that.
  */
 final class Backlog {
 
   private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
   private static final int TOGETHER_MAX = 500;
 
+  static final String UNREACHABLE = "Kafka is unreachable";
+
+  /** A publisher that waits for Kafka itself, although its record is in the spool. */
+  private record Awaited(long number, KafkaReceipt receipt) {}
+
+  private final Queue<Awaited> awaited = new ArrayDeque<>();
   private final Spool spool;
   private final Pending pending;
   private final Function<String, Traffic> traffic;
@@ -51,44 +59,61 @@ final class Backlog {
     return spool.bytes();
   }
 
-  boolean isEmpty() {
+  synchronized boolean isEmpty() {
     return next == null && spool.isRead();
-  }
-
-  /** What has become of a record that is to wait. */
-  enum Added {
-    KEPT,
-    /** It is lost, as the rules for such events want. */
-    DROPPED,
-    /** The disk does not take it now, and it has to be tried again. */
-    REFUSED
   }
 
   /**
    * Queues entries behind all others.
    *
-   * @param handover has what comes before them
+   * @param handover has what comes before them, which is written first
+   * @return false if the disk does not take them now
    */
-  Added add(List<byte[]> entries, Handover handover) {
+  synchronized boolean add(List<byte[]> entries, Handover handover) {
     isTidy = false;
     try {
       if (dropsOldest && spool.isFull()) {
         makeRoom();
       }
-      if (isEmpty()) {
+      if (isEmpty() || entries.isEmpty()) {
         handover.keep();
       }
-      spool.append(entries);
+      if (!entries.isEmpty()) {
+        spool.append(entries);
+      }
       hasRoom = dropsOldest || !spool.isFull();
       isWritable = true;
-      return Added.KEPT;
+      return true;
     } catch (IOException e) {
       if (isWritable) {
         isWritable = false;
         LOG.atError().setCause(e).log("events for Kafka cannot be written to the spool");
       }
-      return dropsOldest ? Added.DROPPED : Added.REFUSED;
+      return false;
     }
+  }
+
+  /** Lets the receipt of a record with a number in the spool wait until Kafka has answered. */
+  synchronized void await(long number, KafkaReceipt receipt) {
+    while (!awaited.isEmpty() && awaited.element().receipt.outcome().isDone()) {
+      awaited.remove();
+    }
+    awaited.add(new Awaited(number, receipt));
+  }
+
+  private synchronized @Nullable KafkaReceipt receiptOf(Spool.Entry entry) {
+    while (!awaited.isEmpty() && awaited.element().number < entry.number()) {
+      awaited.remove();
+    }
+    Awaited first = awaited.peek();
+    return first != null && first.number == entry.number() ? first.receipt : null;
+  }
+
+  /** Takes back the oldest entry, which was read and which Kafka does not take now. */
+  synchronized void putBack(Spool.Entry entry) {
+    next = entry;
+    awaited.forEach(it -> it.receipt.spooled(UNREACHABLE));
+    awaited.clear();
   }
 
   private void makeRoom() throws IOException {
@@ -105,18 +130,16 @@ final class Backlog {
   boolean handOver(Handover handover) {
     try {
       for (int i = 0; i < TOGETHER_MAX; i++) {
-        Spool.Entry entry = next == null ? read() : next;
-        next = null;
+        Spool.Entry entry = read();
         if (entry == null) {
           break;
         }
         if (!giveSound(entry, handover)) {
-          next = entry;
+          putBack(entry);
           return false;
         }
       }
-      isTidy = false;
-      tidy();
+      tidyNow();
       return true;
     } catch (IOException e) {
       LOG.atError().setCause(e).log("events for Kafka cannot be read from the spool");
@@ -124,9 +147,13 @@ final class Backlog {
     }
   }
 
-  private Spool.@Nullable Entry read() throws IOException {
-    Spool.Entry entry =
-        spool.next(lost -> traffic.apply(RecordForm.UNKNOWN_DOCUMENT).damaged(lost));
+  private synchronized Spool.@Nullable Entry read() throws IOException {
+    Spool.Entry entry = next;
+    next = null;
+    if (entry != null) {
+      return entry;
+    }
+    entry = spool.next(lost -> traffic.apply(RecordForm.UNKNOWN_DOCUMENT).damaged(lost));
     if (entry != null) {
       pending.add(RecordForm.documentOf(entry.bytes()));
     }
@@ -136,7 +163,8 @@ final class Backlog {
   /** Gives an entry, unless it holds no record: such a one would be in the way for ever. */
   private boolean giveSound(Spool.Entry entry, Handover handover) {
     try {
-      return handover.give(entry);
+      KafkaReceipt receipt = receiptOf(entry);
+      return handover.give(entry, receipt == null ? _ -> {} : receipt::settle);
     } catch (UncheckedIOException unsound) {
       LOG.atError().setCause(unsound).log("a spooled event for Kafka is lost");
       spool.confirm(entry);
@@ -147,10 +175,13 @@ final class Backlog {
   }
 
   /** Removes what has arrived. */
-  void tidy() {
-    if (isTidy) {
-      return;
+  synchronized void tidy() {
+    if (!isTidy) {
+      tidyNow();
     }
+  }
+
+  private synchronized void tidyNow() {
     try {
       spool.tidy();
       isTidy = spool.bytes() == 0;
@@ -162,7 +193,7 @@ final class Backlog {
   }
 
   /** Ends, with what Kafka has not confirmed. */
-  void close(Handover handover) {
+  synchronized void close(Handover handover) {
     try (spool) {
       if (isEmpty()) {
         handover.keep();

@@ -24,11 +24,13 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -41,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * has confirmed them. If the producer ends without a record, the next producer gets it. Records for
  * a topic that may exist soon are held, while those for other topics continue.
  *
- * <p>Threads: belongs to the writer's thread; Kafka confirms on another.
+ * <p>Threads: only the writer's thread gives records, and Kafka confirms them on another. {@link
+ * #take}, {@link #release} and {@link #keep} need the writer's lock.
  */
 final class Handover {
 
@@ -64,7 +67,12 @@ final class Handover {
   private record Given(
       RecordForm form,
       AtomicReference<Spool.@Nullable Entry> kept,
+      AtomicBoolean isSettled,
       Consumer<@Nullable String> then) {
+
+    Given(RecordForm form, Spool.@Nullable Entry kept, Consumer<@Nullable String> then) {
+      this(form, new AtomicReference<>(kept), new AtomicBoolean(), then);
+    }
 
     int valueSize() {
       return RecordSize.length(form.made().value());
@@ -88,6 +96,13 @@ final class Handover {
   /** The records that wait for their topic, by topic. */
   private final Map<String, Queue<Entry<Given>>> held = new HashMap<>();
 
+  /** The record that the writer is giving. It is in the outbox only for a part of that time. */
+  private volatile @Nullable Given inHand;
+
+  /** Whether a record was taken since all were last written to disk. */
+  private boolean hasUnkept;
+
+  private volatile boolean isLate;
   private volatile boolean isAway;
   private volatile String awayReason = Connection.NO_ANSWER;
   private volatile boolean hasEnded;
@@ -122,15 +137,42 @@ final class Handover {
     return login != null ? connection.describe(login) : awayReason;
   }
 
-  /** Gives a record of an event that is nowhere else; false when Kafka is away. */
-  boolean give(RecordForm form, Consumer<@Nullable String> then) {
-    return give(new Given(form, new AtomicReference<>(), then));
+  /** Notes that a publisher has waited too long for Kafka. */
+  void markLate() {
+    isLate = true;
+  }
+
+  /** Returns whether Kafka has answered nothing since {@link #markLate}. */
+  boolean isLate() {
+    return isLate;
+  }
+
+  /** Returns the size of the records that Kafka has not confirmed. */
+  long bytes() {
+    return outbox.bytes();
+  }
+
+  /** Takes the record of an event that is nowhere else, so that {@link #keep} includes it. */
+  void take(RecordForm form, Consumer<@Nullable String> then) {
+    inHand = new Given(form, null, then);
+    hasUnkept = true;
+  }
+
+  /** Gives the record that was taken; false when Kafka is away. */
+  boolean giveTaken() {
+    return give(Objects.requireNonNull(inHand));
+  }
+
+  /** Ends what {@link #take} began, and returns the record's entry if it was spooled since. */
+  Spool.@Nullable Entry release() {
+    Given taken = Objects.requireNonNull(inHand);
+    inHand = null;
+    return taken.kept().get();
   }
 
   /** Gives a record that stays on disk until it has arrived; false when Kafka is away. */
-  boolean give(Spool.Entry entry) {
-    RecordForm form = RecordForm.read(entry.bytes());
-    return give(new Given(form, new AtomicReference<>(entry), _ -> {}));
+  boolean give(Spool.Entry entry, Consumer<@Nullable String> then) {
+    return give(new Given(RecordForm.read(entry.bytes()), entry, then));
   }
 
   private boolean give(Given next) {
@@ -292,6 +334,8 @@ final class Handover {
       outbox.done(entry);
       notifyAll();
     }
+    isLate = false;
+    next.isSettled().set(true);
     pending.remove(next.form().document());
     Spool.Entry kept = next.kept().get();
     if (kept != null) {
@@ -334,26 +378,32 @@ final class Handover {
    * handed over before them, which keeps the order.
    */
   void keep() throws IOException {
-    List<Entry<Given>> missing = onlyInMemory();
-    if (missing.isEmpty()) {
-      return;
-    }
-    List<Spool.Entry> kept =
-        spool.appendRead(missing.stream().map(it -> it.message().form().write()).toList());
-    for (int i = 0; i < kept.size(); i++) {
-      missing.get(i).message().kept().set(kept.get(i));
-      if (missing.get(i).isDone()) { // It has arrived while it was written.
-        spool.confirm(kept.get(i));
+    List<Given> missing = hasUnkept ? onlyInMemory() : List.of();
+    if (!missing.isEmpty()) {
+      List<Spool.Entry> kept =
+          spool.appendRead(missing.stream().map(it -> it.form().write()).toList());
+      for (int i = 0; i < kept.size(); i++) {
+        missing.get(i).kept().set(kept.get(i));
+        if (missing.get(i).isSettled().get()) { // It has arrived while it was written.
+          spool.confirm(kept.get(i));
+        }
       }
     }
+    hasUnkept = false;
   }
 
   /** Counts the records that are only in memory as lost, when the producer has ended. */
   void abandon() {
-    onlyInMemory().forEach(it -> traffic.apply(it.message().form().document()).notSpooled());
+    onlyInMemory().forEach(it -> traffic.apply(it.form().document()).notSpooled());
   }
 
-  private List<Entry<Given>> onlyInMemory() {
-    return outbox.entries().stream().filter(it -> it.message().kept().get() == null).toList();
+  @SuppressWarnings("ReferenceEquality") // The record in hand can also be in the outbox.
+  private List<Given> onlyInMemory() {
+    Given taken = inHand;
+    return Stream.concat(
+            outbox.entries().stream().map(Entry::message).filter(it -> it != taken),
+            Stream.ofNullable(taken))
+        .filter(it -> it.kept().get() == null && !it.isSettled().get())
+        .toList();
   }
 }

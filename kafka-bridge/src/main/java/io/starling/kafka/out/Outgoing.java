@@ -16,9 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -184,59 +181,28 @@ public final class Outgoing implements Outlet {
             event.told(),
             event.isAcknowledged());
     long time = System.currentTimeMillis();
-    if (rules.size() == 1) {
-      OutgoingRule rule = rules.getFirst();
-      boolean isAwaited = event.isAcknowledged() && rule.isConfirmed();
-      writers
-          .of(rule)
-          .add(new Waiting(rule, kept, memory, time, isAwaited ? inTime(rule, then) : null));
-      return isAwaited ? Taken.LATER : Taken.AT_ONCE;
-    }
-    return takeAll(rules, kept, memory, time, then);
-  }
-
-  /** Answers once: what has become of the event, or soon enough that it takes longer. */
-  private static Consumer<@Nullable Failure> inTime(
-      OutgoingRule rule, Consumer<@Nullable Failure> then) {
-    CompletableFuture<@Nullable Failure> answer = new CompletableFuture<>();
-    CompletableFuture<Void> _ = answer.thenAccept(then);
-    answer.completeOnTimeout(
-        Waiting.deferred("Kafka has not confirmed the event yet"),
-        rule.patience().toMillis(),
-        TimeUnit.MILLISECONDS);
-    return answer::complete;
-  }
-
-  /** Takes an event for several rules: all of them, since each has its own records. */
-  private Taken takeAll(
-      List<OutgoingRule> rules,
-      Outlet.Outgoing event,
-      EventMemory memory,
-      long time,
-      Consumer<@Nullable Failure> then) {
-    int awaited =
-        event.isAcknowledged() ? (int) rules.stream().filter(OutgoingRule::isConfirmed).count() : 0;
-    AtomicInteger missing = new AtomicInteger(awaited);
-    AtomicReference<@Nullable Failure> fault = new AtomicReference<>();
-    Consumer<@Nullable Failure> each =
-        failure -> {
-          if (failure != null) {
-            fault.set(failure);
-          }
-          if (missing.decrementAndGet() == 0) {
-            then.accept(fault.get());
-          }
-        };
+    List<KafkaReceipt> receipts =
+        event.isAcknowledged() ? new ArrayList<>(rules.size()) : List.of();
     for (OutgoingRule rule : rules) {
-      Waiting waiting =
-          new Waiting(
-              rule,
-              event,
-              memory,
-              time,
-              awaited > 0 && rule.isConfirmed() ? inTime(rule, each) : null);
-      writers.of(rule).add(waiting);
+      KafkaReceipt receipt = event.isAcknowledged() ? new KafkaReceipt(rule, event) : null;
+      if (receipt != null) {
+        receipts.add(receipt);
+      }
+      writers.of(rule).add(new Waiting(rule, kept, memory, time, receipt));
     }
-    return awaited > 0 ? Taken.LATER : Taken.AT_ONCE;
+    return receipts.isEmpty() ? Taken.AT_ONCE : await(receipts, then);
+  }
+
+  /** Answers when all rules have. An error that asks for a retry replaces one that does not. */
+  private static Taken await(List<KafkaReceipt> receipts, Consumer<@Nullable Failure> then) {
+    CompletableFuture<@Nullable Failure> all = receipts.getFirst().outcome();
+    for (KafkaReceipt next : receipts.subList(1, receipts.size())) {
+      all =
+          all.<@Nullable Failure, @Nullable Failure>thenCombine(
+              next.outcome(),
+              (one, other) -> one == null || (other != null && other.isRetryable()) ? other : one);
+    }
+    CompletableFuture<Void> _ = all.thenAccept(then);
+    return receipts.stream().anyMatch(KafkaReceipt::needsKafka) ? Taken.LATER : Taken.SOON;
   }
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes records of events and calls.
  *
- * <p>Threads: belongs to one thread.
+ * <p>Threads: one at a time.
  */
 public final class RecordMaker {
 

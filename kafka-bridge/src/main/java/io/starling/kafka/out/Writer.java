@@ -3,22 +3,27 @@ package io.starling.kafka.out;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.link.Traffic.Count;
-import io.starling.kafka.out.Backlog.Added;
 import io.starling.kafka.rule.OutgoingRule;
 import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
 import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.MemoryHolder;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +35,11 @@ import org.jspecify.annotations.Nullable;
  *   Kafka is back:            Backlog -----> Handover -> Kafka's producer, and then the queue
  * </pre>
  *
- * <p>Threads: {@link #admits} and {@link #add} are for all and never wait; a thread of its own
- * makes the records.
+ * <p>If a publisher waits and Kafka is slow, {@link OverdueReceipts} spools all unconfirmed events.
+ * Those that the producer already has are not sent again, unless the node is killed.
+ *
+ * <p>Threads: {@link #admits} and {@link #add} are for all and never wait. Events leave the queue
+ * under the writer's lock, which no thread holds while it waits for Kafka.
  */
 final class Writer {
 
@@ -59,8 +67,16 @@ final class Writer {
   private final LinkedBlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
   private final AtomicLong bytes = new AtomicLong();
 
-  /** The events that neither Kafka nor the disk takes: they are the next ones. */
-  private volatile List<Made> unkept = List.of();
+  private final boolean dropsOldest;
+  private final OverdueReceipts overdue;
+
+  /** The events that have left the queue, and that neither Kafka nor the disk has yet. */
+  private final Deque<Made> unkept = new ArrayDeque<>();
+
+  /** Whether both Kafka and the disk have refused the next event. */
+  private volatile boolean isStuck;
+
+  private volatile boolean isIdle;
 
   /** An event with its record. */
   private record Made(Waiting waiting, RecordForm form) {}
@@ -69,8 +85,9 @@ final class Writer {
   private final CountDownLatch closing = new CountDownLatch(1);
 
   /**
-   * Makes a writer and starts its thread.
+   * Makes a writer and starts its threads.
    *
+   * @param producers returns the connection's producer
    * @param records makes records, and belongs to this writer then
    * @param traffic counts, by the ids of documents
    * @param spool for what waits while Kafka is away, and belongs to this writer then
@@ -78,6 +95,7 @@ final class Writer {
    */
   Writer(
       Connection connection,
+      Supplier<Producer<byte[], byte[]>> producers,
       RecordMaker records,
       Function<String, Traffic> traffic,
       Spool spool,
@@ -89,10 +107,12 @@ final class Writer {
     this.traffic = traffic;
     this.spool = spool;
     this.backlog = new Backlog(spool, pending, traffic, dropsOldest);
-    this.handover =
-        new Handover(connection, connection::producer, System::nanoTime, traffic, spool, pending);
+    this.handover = new Handover(connection, producers, System::nanoTime, traffic, spool, pending);
+    this.dropsOldest = dropsOldest;
+    this.overdue = new OverdueReceipts(this::spoolAll, closing);
     this.thread =
         Thread.ofPlatform().daemon().name("kafka-write-" + connection.name()).start(this::run);
+    Thread.ofPlatform().daemon().name("kafka-spool-" + connection.name()).start(overdue::run);
   }
 
   /** Returns whether there is room for an event of a rule, and counts the refusal if not. */
@@ -101,7 +121,7 @@ final class Writer {
         !isRefusing.getAsBoolean()
             && bytes.get() < QUEUE_MAX
             && closing.getCount() > 0
-            && unkept.isEmpty()
+            && !isStuck
             && backlog.hasRoom();
     if (!hasRoom) {
       traffic.apply(rule.document()).add(Count.REFUSED, 1);
@@ -113,6 +133,18 @@ final class Writer {
     bytes.addAndGet(waiting.bytes());
     pending.add(waiting.rule().document());
     queue.add(waiting);
+    wake();
+    KafkaReceipt receipt = waiting.receipt();
+    if (receipt != null) {
+      receipt.whenOverdue(handover.isLate(), () -> overdue.add(receipt));
+    }
+  }
+
+  private void wake() {
+    if (isIdle) {
+      isIdle = false;
+      LockSupport.unpark(thread);
+    }
   }
 
   /** Returns the memory of events that wait for the thread. */
@@ -168,28 +200,51 @@ final class Writer {
   }
 
   /** Writes some of what waits, and returns how many milliseconds to rest before the next time. */
-  private long step() throws InterruptedException {
+  private long step() {
     if (!backlog.isEmpty()) {
       boolean isGiven = backlog.handOver(handover);
       if (!isGiven || bytes.get() > spillBytes) {
-        keepQueue();
+        keepQueue(this::keepOrGiveUp);
       }
       if (!isGiven) {
         var _ = spool.unread(); // Counts ahead, so that the status has little to read.
       }
       return isGiven ? 0 : REST_MILLIS;
     }
-    backlog.tidy();
-    List<Made> next = unkept;
-    if (next.isEmpty()) {
-      Waiting waiting = queue.poll(REST_MILLIS, TimeUnit.MILLISECONDS);
-      if (waiting == null) {
-        handover.giveAgain();
-        return 0;
-      }
-      next = make(waiting);
+    Made next = takeNext();
+    if (next == null) {
+      idle();
+      return 0;
     }
-    return !keep(give(next)) ? REST_MILLIS : queue.isEmpty() ? GATHERING_MILLIS : 0;
+    return !give(next) ? REST_MILLIS : queue.isEmpty() ? GATHERING_MILLIS : 0;
+  }
+
+  private void idle() {
+    isIdle = true; // First, so that what is added after the check wakes the thread.
+    if (queue.isEmpty() && backlog.isEmpty()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(REST_MILLIS));
+    }
+    boolean isUndisturbed = isIdle;
+    isIdle = false;
+    if (isUndisturbed) {
+      handover.giveAgain();
+    }
+  }
+
+  /** Passes the next event to the handover, unless there is none or older ones are on disk. */
+  private synchronized @Nullable Made takeNext() {
+    if (!backlog.isEmpty()) {
+      return null;
+    }
+    backlog.tidy();
+    while (unkept.isEmpty() && !queue.isEmpty()) {
+      unkept.addAll(make(queue.remove()));
+    }
+    Made next = unkept.poll();
+    if (next != null) {
+      handover.take(next.form, next.waiting.answer());
+    }
+    return next;
   }
 
   /** Makes the record of an event; none when it is unsound, which does not end the thread. */
@@ -216,72 +271,117 @@ final class Writer {
     waiting.tell(reason);
   }
 
-  /** Hands over records, and returns those that Kafka does not take now. */
-  private List<Made> give(List<Made> next) {
-    for (int i = 0; i < next.size(); i++) {
-      Made made = next.get(i);
-      try {
-        if (!handover.give(made.form, made.waiting.answer())) {
-          return next.subList(i, next.size());
-        }
-        release(made.waiting);
-      } catch (RuntimeException | Error unsound) {
-        fail(made.waiting, unsound);
-      }
+  /** Hands over the event that was taken; false if neither Kafka nor the disk takes it. */
+  private boolean give(Made taken) {
+    boolean isGiven;
+    try {
+      isGiven = handover.giveTaken();
+    } catch (RuntimeException | Error unsound) {
+      discard(taken, unsound);
+      return true;
     }
-    return List.of();
+    return finish(taken, isGiven);
   }
 
-  /** Moves all that waits in memory to the disk, as far as that takes it. */
-  private void keepQueue() {
-    boolean isKept = keep(unkept);
-    while (isKept && !queue.isEmpty()) {
-      isKept = keep(gather());
-    }
+  private synchronized void discard(Made taken, Throwable unsound) {
+    Optional.ofNullable(handover.release()).ifPresent(spool::confirm);
+    fail(taken.waiting, unsound);
+    isStuck = isStuck && !unkept.isEmpty();
   }
 
-  private List<Made> gather() {
-    List<Made> gathered = new ArrayList<>();
-    long size = 0;
-    for (Waiting next = queue.poll(); next != null; next = queue.poll()) {
-      gathered.addAll(make(next));
-      size += next.bytes();
-      if (size >= TOGETHER_BYTES) {
-        break;
-      }
+  private synchronized boolean finish(Made taken, boolean isGiven) {
+    Spool.Entry kept = handover.release();
+    if (!isGiven && kept == null) {
+      unkept.addFirst(taken);
+      return keepOrGiveUp();
     }
-    return gathered;
+    release(taken.waiting);
+    if (!isGiven && kept != null) {
+      backlog.putBack(kept);
+      spooled(taken.waiting, kept.number());
+    }
+    isStuck = isStuck && !unkept.isEmpty();
+    return true;
   }
 
-  /** Queues events on disk; false when that does not take them now. */
-  private boolean keep(List<Made> events) {
-    List<Made> sound = new ArrayList<>(events.size());
-    List<byte[]> entries = new ArrayList<>(events.size());
-    for (Made made : events) {
-      try {
-        entries.add(made.form.write());
-        sound.add(made);
-      } catch (RuntimeException | Error unsound) {
-        fail(made.waiting, unsound);
-      }
-    }
-    Added added = sound.isEmpty() ? Added.KEPT : backlog.add(entries, handover);
-    if (added == Added.REFUSED) {
-      unkept = sound;
+  // ------------------------------------------------------------------------------ the disk
+
+  /**
+   * Writes all unconfirmed events to disk, and returns whether they are there. While Kafka is only
+   * slow, it may still take them, so this neither fills the spool nor gives up an event.
+   */
+  private synchronized boolean spoolAll() {
+    if (closing.getCount() == 0
+        || !(handover.isAway() || spool.hasRoomFor(handover.bytes() + bytes.get()))) {
       return false;
     }
-    unkept = List.of();
-    for (Made made : sound) {
-      release(made.waiting);
-      pending.remove(made.form.document());
-      if (added == Added.KEPT) {
-        trafficOf(made.waiting).add(Count.SPOOLED, 1);
-        made.waiting.tellOfDelay();
-      } else {
-        notSpooled(made.waiting);
+    handover.markLate();
+    boolean isKept = backlog.add(List.of(), handover) && keepQueue(this::keep);
+    wake();
+    return isKept;
+  }
+
+  /** Moves what waits in memory now to the disk, as far as that takes it. */
+  private synchronized boolean keepQueue(BooleanSupplier keep) {
+    int left = queue.size();
+    boolean isKept = keep.getAsBoolean();
+    while (isKept && left > 0) {
+      for (long size = 0; left > 0 && size < TOGETHER_BYTES; left--) {
+        Waiting next = queue.remove();
+        size += next.bytes();
+        unkept.addAll(make(next));
+      }
+      isKept = keep.getAsBoolean();
+    }
+    return isKept;
+  }
+
+  /** Like {@link #keep}, for events that Kafka does not take. Drops them, or refuses new ones. */
+  private boolean keepOrGiveUp() {
+    boolean isKept = keep();
+    if (!isKept && dropsOldest) {
+      unkept.forEach(made -> notSpooled(made.waiting));
+      unkept.clear();
+    }
+    isStuck = !unkept.isEmpty();
+    return !isStuck;
+  }
+
+  /** Moves the events that have left the queue to the disk; false if it does not take them now. */
+  private boolean keep() {
+    List<byte[]> entries = new ArrayList<>(unkept.size());
+    for (Iterator<Made> events = unkept.iterator(); events.hasNext(); ) {
+      Made made = events.next();
+      try {
+        entries.add(made.form.write());
+      } catch (RuntimeException | Error unsound) {
+        events.remove();
+        fail(made.waiting, unsound);
       }
     }
+    synchronized (backlog) { // No entry is read before the backlog has its receipt.
+      if (!entries.isEmpty() && !backlog.add(entries, handover)) {
+        return false;
+      }
+      long number = spool.last() - unkept.size();
+      for (Made made = unkept.poll(); made != null; made = unkept.poll()) {
+        release(made.waiting);
+        pending.remove(made.form.document());
+        spooled(made.waiting, ++number);
+      }
+    }
+    isStuck = false;
     return true;
+  }
+
+  private void spooled(Waiting waiting, long number) {
+    trafficOf(waiting).add(Count.SPOOLED, 1);
+    KafkaReceipt receipt = waiting.receipt();
+    if (receipt != null && receipt.needsKafka() && !handover.isAway()) {
+      backlog.await(number, receipt);
+    } else if (receipt != null) {
+      receipt.spooled(Backlog.UNREACHABLE);
+    }
   }
 
   private void release(Waiting waiting) {
@@ -290,6 +390,8 @@ final class Writer {
   }
 
   private void notSpooled(Waiting waiting) {
+    release(waiting);
+    pending.remove(waiting.rule().document());
     trafficOf(waiting).notSpooled();
     waiting.tell("Kafka is unreachable, and the event cannot be written to disk");
   }
@@ -301,22 +403,27 @@ final class Writer {
   /** Takes nothing any more, and hands over what it has. The connection is closed next. */
   void end() {
     closing.countDown();
+    wake();
     try {
       thread.join(5_000);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    keepQueue();
-    for (Waiting lost :
-        Stream.concat(unkept.stream().map(Made::waiting), queue.stream()).toList()) {
-      release(lost);
-      notSpooled(lost);
-    }
+    keepRest();
     handover.end();
   }
 
+  private synchronized void keepRest() {
+    keepQueue(this::keepOrGiveUp);
+    unkept.forEach(made -> notSpooled(made.waiting));
+    unkept.clear();
+    while (!queue.isEmpty()) {
+      notSpooled(queue.remove());
+    }
+  }
+
   /** Keeps what Kafka did not take on disk for the next start. */
-  void keepMissing() {
+  synchronized void keepMissing() {
     backlog.close(handover);
   }
 }

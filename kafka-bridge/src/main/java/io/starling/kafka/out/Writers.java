@@ -101,6 +101,7 @@ public final class Writers implements BrokerBridge.Unsent {
             spools.put(directory.relativize(spool(kind)).toString(), spool);
             return new Writer(
                 connection,
+                connection::producer,
                 new RecordMaker(node, connection.tracer(), connection.budget()),
                 document -> trafficOf(document, kind.connection),
                 spool,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param match how topics are compared with the pattern
  * @param pattern of topics
  * @param made the record that is made of an event
- * @param isConfirmed whether publishers are answered when Kafka has the record
+ * @param isConfirmed whether publishers wait for Kafka itself, and the spool is not enough
  * @param patience after which they are told that it takes longer
  * @param whenFull what happens when the spool is full; null for what the connection says
  * @param ignoresReceiverLists whether it also writes the events that are addressed to others

@@ -48,6 +48,11 @@ public final class Spool implements AutoCloseable {
       this.bytes = bytes;
     }
 
+    /** Returns its number in the journal; 0 for an entry of a flat file. */
+    public long number() {
+      return number;
+    }
+
     /** Returns what was added. */
     public byte[] bytes() {
       return bytes;
@@ -172,7 +177,12 @@ public final class Spool implements AutoCloseable {
 
   /** Returns whether no more is to be added. */
   public boolean isFull() {
-    return bytes() >= settings.bytes();
+    return !hasRoomFor(0);
+  }
+
+  /** Returns whether it would not be full with so many more bytes. */
+  public boolean hasRoomFor(long more) {
+    return bytes() + more < settings.bytes();
   }
 
   /** Adds entries behind all others. When it returns, they are on disk; when it throws, none is. */

@@ -51,8 +51,11 @@ class HandoverTest {
   }
 
   private boolean give(String value) {
-    return handover.give(
+    handover.take(
         new RecordForm("rules", new ProducerRecord<>("log", value.getBytes(UTF_8))), _ -> {});
+    boolean isGiven = handover.giveTaken();
+    assertThat(handover.release()).isNull();
+    return isGiven;
   }
 
   private List<String> sent() {

@@ -10,6 +10,7 @@ import io.starling.router.port.Outlet.Taken;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,10 +63,14 @@ final class OutletFeed {
     CompletableFuture<@Nullable Failure> outcome =
         named == null ? new CompletableFuture<>() : named.elsewhere();
     Outgoing event = outgoing(publication, publication.id(), confirmation != null, Source.CLIENT);
-    if (!take(event, outcome)) {
+    Taken taken = take(event, outcome);
+    if (taken == Taken.REFUSED) {
       return false;
     }
-    if (confirmation != null) {
+    if (confirmation != null && taken == Taken.SOON) {
+      Consumer<@Nullable Failure> inOrder = confirmation.awaitInOrder();
+      var _ = outcome.thenAccept(it -> Loop.postFromOutside(loop, () -> inOrder.accept(it), 0));
+    } else if (confirmation != null) {
       confirmation.await(outcome);
     }
     return true;
@@ -79,18 +84,19 @@ final class OutletFeed {
     }
     if (!wants(duplicate.topic())) {
       outcome.complete(null);
-    } else if (!take(
-        outgoing(duplicate, original.id(), confirmation != null, Source.CLIENT), outcome)) {
+    } else if (take(
+            outgoing(duplicate, original.id(), confirmation != null, Source.CLIENT), outcome)
+        == Taken.REFUSED) {
       outcome.complete(NO_ROOM);
     }
   }
 
-  private boolean take(Outgoing event, CompletableFuture<@Nullable Failure> outcome) {
+  private Taken take(Outgoing event, CompletableFuture<@Nullable Failure> outcome) {
     Taken taken = outlet.take(event, outcome::complete);
     if (taken == Taken.AT_ONCE) {
       outcome.complete(null);
     }
-    return taken != Taken.REFUSED;
+    return taken;
   }
 
   /** Returns whether another system's events on a topic must be refused for now. */

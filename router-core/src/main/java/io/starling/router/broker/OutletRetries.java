@@ -75,7 +75,7 @@ final class OutletRetries {
     switch (isClosed ? Outlet.Taken.AT_ONCE : outlet.take(event, later)) {
       case AT_ONCE -> later.accept(null); // Posted, so that a long backlog needs no deep stack.
       case REFUSED -> then.accept(false);
-      case LATER -> {}
+      case SOON, LATER -> {}
     }
   }
 

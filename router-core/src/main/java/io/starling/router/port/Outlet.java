@@ -39,6 +39,8 @@ public interface Outlet {
   enum Taken {
     /** The publisher may be answered. */
     AT_ONCE,
+    /** Like {@link #LATER}, but so briefly that the publisher's later answers wait as well. */
+    SOON,
     /** The publisher is answered when the other system has confirmed it. */
     LATER,
     /** There is no room for it: the publication is refused, and nobody gets it. */
@@ -170,8 +172,8 @@ public interface Outlet {
   /**
    * Takes an event that is wanted.
    *
-   * @param then is called once after {@link Taken#LATER}, from any thread: with null, or with why
-   *     the other system does not have the event
+   * @param then is called once after {@link Taken#SOON} or {@link Taken#LATER}, from any thread:
+   *     with null, or with why the other system does not have the event
    */
   Taken take(Outgoing event, Consumer<@Nullable Failure> then);
 }

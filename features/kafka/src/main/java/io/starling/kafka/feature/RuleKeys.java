@@ -87,7 +87,9 @@ public record RuleKeys(
       @Key(
               fallback = "false",
               needsValue = true,
-              doc = "Makes the publisher [wait for Kafka](#acknowledgements).")
+              doc =
+                  "Makes the publisher [wait for Kafka itself](#acknowledgements), not for the"
+                      + " spool.")
           boolean acknowledge,
       @Key(fallback = "10s", min = "1ms", max = "1d", millis = true, doc = "How long it waits.")
           Duration ackTimeout,

@@ -55,6 +55,7 @@ final class Outlets implements Outlet {
   @Override
   public Taken take(Outgoing event, Consumer<@Nullable Failure> then) {
     List<CompletableFuture<@Nullable Failure>> awaited = new ArrayList<>();
+    Taken slowest = Taken.SOON;
     for (Outlet outlet : all) {
       if (event.source() == Source.CLIENT
           ? outlet.wants(event.realm(), event.topic())
@@ -62,7 +63,11 @@ final class Outlets implements Outlet {
         CompletableFuture<@Nullable Failure> confirmed = new CompletableFuture<>();
         switch (outlet.take(event, confirmed::complete)) {
           case AT_ONCE -> {}
-          case LATER -> awaited.add(confirmed);
+          case SOON -> awaited.add(confirmed);
+          case LATER -> {
+            awaited.add(confirmed);
+            slowest = Taken.LATER;
+          }
           case REFUSED -> {
             return Taken.REFUSED;
           }
@@ -75,7 +80,7 @@ final class Outlets implements Outlet {
     CompletableFuture<?> _ =
         CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new))
             .thenRun(() -> then.accept(firstFailure(awaited)));
-    return Taken.LATER;
+    return slowest;
   }
 
   /**

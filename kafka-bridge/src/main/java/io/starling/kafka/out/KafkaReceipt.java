@@ -1,0 +1,88 @@
+package io.starling.kafka.out;
+
+import io.starling.kafka.rule.OutgoingRule;
+import io.starling.router.port.Outlet;
+import io.starling.router.port.Outlet.Failure;
+import io.starling.router.port.Told;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One rule's answer to a publisher that waits. The first outcome counts.
+ *
+ * <p>Threads: safe for all.
+ */
+final class KafkaReceipt {
+
+  private static final Uri FAILED = Uri.of("starling.error.kafka_failed");
+
+  /** Longer than a healthy round trip, so that a healthy Kafka causes no disk writes. */
+  private static final Duration ROUND_TRIP_MAX = Duration.ofMillis(100);
+
+  private static final long DISK_SECONDS = 10;
+
+  private static final Failure UNSTORED =
+      Failure.unstored("the event was delivered, but neither Kafka nor the spool has confirmed it");
+
+  private final CompletableFuture<@Nullable Failure> outcome = new CompletableFuture<>();
+  private final OutgoingRule rule;
+
+  /** An MQTT 3 client would repeat a failed message endlessly, so by default it is only counted. */
+  private final boolean reportsFailure;
+
+  KafkaReceipt(OutgoingRule rule, Outlet.Outgoing event) {
+    this.rule = rule;
+    this.reportsFailure = rule.isConfirmed() || !event.told().attributes().containsKey(Told.MQTT);
+  }
+
+  CompletableFuture<@Nullable Failure> outcome() {
+    return outcome;
+  }
+
+  /** Returns whether the publisher waits for Kafka itself, and not only for a safe place. */
+  boolean needsKafka() {
+    return rule.isConfirmed();
+  }
+
+  /** Reports that Kafka has the record, or why it never will. */
+  void settle(@Nullable String failure) {
+    outcome.complete(failure != null && reportsFailure ? new Failure(FAILED, failure) : null);
+  }
+
+  /** Reports that the record is in the spool, for a reason such as "Kafka is unreachable". */
+  void spooled(String reason) {
+    outcome.complete(
+        needsKafka()
+            ? new Failure(
+                WampUris.DEFERRED, reason + "; the event will be delivered to Kafka later")
+            : null);
+  }
+
+  /**
+   * Runs an action if Kafka takes too long, and from then on limits the wait for the spool.
+   *
+   * @param isLate whether Kafka is already known to take too long for a rule without a time limit
+   * @param spool must not block
+   */
+  void whenOverdue(boolean isLate, Runnable spool) {
+    Runnable overdue =
+        () -> {
+          outcome.completeOnTimeout(UNSTORED, DISK_SECONDS, TimeUnit.SECONDS);
+          spool.run();
+        };
+    if (isLate && !needsKafka()) {
+      overdue.run();
+      return;
+    }
+    Duration patience = needsKafka() ? rule.patience() : ROUND_TRIP_MAX;
+    CompletableFuture<Void> _ =
+        outcome
+            .<Runnable>thenApply(_ -> () -> {})
+            .completeOnTimeout(overdue, patience.toMillis(), TimeUnit.MILLISECONDS)
+            .thenAccept(Runnable::run);
+  }
+}

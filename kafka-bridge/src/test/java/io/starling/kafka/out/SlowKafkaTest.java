@@ -1,0 +1,181 @@
+package io.starling.kafka.out;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.documents.expression.Expression.Constant;
+import io.starling.kafka.link.Connection;
+import io.starling.kafka.link.TestConnections;
+import io.starling.kafka.link.Traffic;
+import io.starling.kafka.rule.OutgoingRule;
+import io.starling.kafka.rule.RecordTemplate;
+import io.starling.kafka.spool.Spool;
+import io.starling.router.port.Outlet;
+import io.starling.router.port.Outlet.Failure;
+import io.starling.router.port.Told;
+import io.starling.router.port.Tracer;
+import io.starling.store.log.JournalKeys;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.clients.producer.MockProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Publishers that wait while Kafka takes records, but confirms them only when the test says. */
+class SlowKafkaTest {
+
+  private static final Uri REALM = Uri.of("realm1");
+  private static final Uri TOPIC = Uri.of("com.log");
+  private static final OutgoingRule DEFAULT = rule(false, Duration.ofSeconds(10));
+
+  private final MockProducer<byte[], byte[]> producer =
+      new MockProducer<>(false, null, new ByteArraySerializer(), new ByteArraySerializer());
+
+  /** The writer's thread blocks until this is complete, as it does while it waits for metadata. */
+  private final CompletableFuture<Producer<byte[], byte[]>> connected = new CompletableFuture<>();
+
+  private final Connection connection = TestConnections.of("default", "node1", Map.of());
+  private final List<String> losses = new CopyOnWriteArrayList<>();
+  private final Traffic traffic = new Traffic((cause, _) -> losses.add(cause.label()));
+  @TempDir private Path directory;
+  private Spool spool;
+  private Writer writer;
+
+  private static OutgoingRule rule(boolean isConfirmed, Duration patience) {
+    var record =
+        new RecordTemplate(new Constant("log"), null, null, Map.of(), null, SerializerFormat.JSON);
+    return new OutgoingRule(
+        "rules",
+        "default",
+        REALM,
+        MatchPolicy.EXACT,
+        TOPIC,
+        record,
+        isConfirmed,
+        patience,
+        null,
+        false);
+  }
+
+  private void open(long spoolBytes, boolean dropsOldest) throws IOException {
+    spool = Spool.open(directory.resolve("spool"), spoolBytes, JournalKeys.NONE);
+    RecordMaker records = new RecordMaker("node1", Tracer.NONE, connection.budget());
+    writer =
+        new Writer(
+            connection, connected::join, records, _ -> traffic, spool, dropsOldest, () -> false);
+  }
+
+  @AfterEach
+  void close() {
+    connected.complete(producer);
+    writer.end();
+    writer.keepMissing();
+    assertThat(losses).isEmpty();
+  }
+
+  private CompletableFuture<@Nullable Failure> publish(OutgoingRule rule, String value) {
+    var event = new Outlet.Outgoing(REALM, TOPIC, 1, 1, Payload.of(value), Told.NOTHING, true);
+    KafkaReceipt receipt = new KafkaReceipt(rule, event);
+    assertThat(writer.admits(rule)).isTrue();
+    writer.add(
+        new Waiting(
+            rule, event, EventMemory.reserve(connection.budget(), event, 1, 0), 0, receipt));
+    return receipt.outcome();
+  }
+
+  private void confirm(int records) {
+    await().until(() -> producer.history().size() == records);
+    producer.flush();
+  }
+
+  private List<String> sent() {
+    return producer.history().stream()
+        .map(it -> new String(it.value(), UTF_8).split("\"")[3])
+        .toList();
+  }
+
+  @Test
+  void recordsInTheProducerAreSpooledBeforeTheirAnswerAndSentOnce() throws IOException {
+    open(1 << 20, false);
+    connected.complete(producer);
+
+    assertThat(publish(DEFAULT, "a").join()).isNull();
+    assertThat(publish(DEFAULT, "b").join()).isNull();
+    assertThat(spool.size()).isEqualTo(2);
+
+    confirm(2);
+    await().until(() -> spool.bytes() == 0 && writer.unconfirmed() == 0);
+    assertThat(sent()).containsExactly("a", "b");
+  }
+
+  @Test
+  void aBlockedProducerHoldsUpOnlyThoseThatAskForKafkaAndKeepsTheOrder() throws IOException {
+    open(1 << 20, false);
+    var first = publish(DEFAULT, "a");
+    var confirmed = publish(rule(true, Duration.ofMinutes(1)), "b");
+    var last = publish(DEFAULT, "c");
+
+    assertThat(List.of(first, last)).allMatch(answer -> answer.join() == null);
+    assertThat(spool.size()).isEqualTo(3);
+    assertThat(confirmed).isNotDone();
+
+    connected.complete(producer);
+    confirm(3);
+    assertThat(confirmed.join()).isNull();
+    assertThat(sent()).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void aDeferredEventIsOnDisk() throws IOException {
+    open(1 << 20, false);
+    connected.complete(producer);
+
+    Failure answer = publish(rule(true, Duration.ofMillis(1)), "a").join();
+
+    assertThat(answer.error()).isEqualTo(WampUris.DEFERRED);
+    assertThat(answer.isRetryable()).isFalse();
+    assertThat(spool.size()).isEqualTo(1);
+  }
+
+  @Test
+  void withoutRoomInTheSpoolPublishersWaitForKafka() throws IOException {
+    open(EventMemory.PER_RULE, false);
+    assertOnlyKafkaAnswers();
+  }
+
+  /** A folder that is gone stands for a full disk. */
+  @Test
+  void withoutADiskPublishersWaitForKafkaAndNothingIsDropped() throws IOException {
+    open(1 << 20, true);
+    Files.delete(directory.resolve("spool"));
+    assertOnlyKafkaAnswers();
+  }
+
+  private void assertOnlyKafkaAnswers() {
+    var answers = List.of(publish(DEFAULT, "a"), publish(DEFAULT, "b"));
+    await()
+        .during(Duration.ofMillis(300))
+        .until(() -> answers.stream().noneMatch(CompletableFuture::isDone));
+    assertThat(writer.admits(DEFAULT)).isTrue();
+
+    connected.complete(producer);
+    confirm(2);
+    assertThat(answers).allMatch(answer -> answer.join() == null);
+  }
+}
