@@ -495,6 +495,15 @@ public final class Router {
     return otherNodes.channel(name);
   }
 
+  /**
+   * Runs an action on any loop, once all loops have routed the events of a realm that this node and
+   * some others have routed so far. A node that stops or fails delays it by about two seconds. From
+   * any thread.
+   */
+  public void afterArrival(Uri realm, List<RemoteNode> origins, Runnable action) {
+    otherNodes.afterArrival(realm, origins, action);
+  }
+
   /** Takes what the cluster tells of other nodes. */
   public NodeListener nodes() {
     return otherNodes;

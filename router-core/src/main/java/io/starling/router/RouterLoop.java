@@ -259,9 +259,17 @@ public final class RouterLoop {
     loop.whenRoutesActive(then);
   }
 
-  /** Runs an action on any loop, once this loop's events so far have reached all nodes' loops. */
-  public void afterDelivery(Runnable action) {
-    inbox.afterDelivery(action);
+  /**
+   * Runs an action on any loop, once all nodes have routed the events of a realm that this loop has
+   * routed so far. A node that stops or fails delays it by about two seconds. From any thread.
+   */
+  public void afterDelivery(Uri realm, Runnable action) {
+    inbox.afterDelivery(realm, action);
+  }
+
+  /** See {@link Router#afterArrival}; for all linked nodes. */
+  public void afterArrival(Uri realm, Runnable action) {
+    router.afterArrival(realm, loop.nodes().nodes(), action);
   }
 
   /** Returns whether there is much room for more mail; from any thread. */

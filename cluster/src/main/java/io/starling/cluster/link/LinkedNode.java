@@ -164,6 +164,11 @@ final class LinkedNode implements RemoteNode {
   }
 
   @Override
+  public boolean isIdle() {
+    return !isConnected() && unsentEvents() == 0;
+  }
+
+  @Override
   public boolean has(Capability capability) {
     return versions.has(capability);
   }

@@ -10,6 +10,7 @@ import io.starling.node.features.NodeContext;
 import io.starling.node.storage.Administration;
 import io.starling.router.Router;
 import io.starling.router.RouterLoop;
+import io.starling.router.port.NodeChannel;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.store.Clock;
@@ -74,7 +75,8 @@ public final class NodeInternals {
     // The router's own events pass two mailboxes: the first loop's, and then the subscriber's.
     for (int hop = 0; hop < 2; hop++) {
       Semaphore delivered = new Semaphore(0);
-      int loops = onEachLoop(node, loop -> loop.afterDelivery(delivered::release));
+      int loops =
+          onEachLoop(node, loop -> loop.afterDelivery(NodeChannel.NO_REALM, delivered::release));
       await().until(() -> delivered.availablePermits() == loops);
     }
   }

@@ -31,6 +31,7 @@ import io.starling.router.protocol.NodeRequest.Done;
 import io.starling.router.protocol.NodeRequest.Dropped;
 import io.starling.router.protocol.NodeRequest.EndPushes;
 import io.starling.router.protocol.NodeRequest.Epochs;
+import io.starling.router.protocol.NodeRequest.Fence;
 import io.starling.router.protocol.NodeRequest.Flush;
 import io.starling.router.protocol.NodeRequest.Gaps;
 import io.starling.router.protocol.NodeRequest.Guard;
@@ -91,6 +92,7 @@ public final class NodeInbox {
   final SessionTraffic traffic;
   final GapExchange gaps;
   final NodeChannels channels;
+  final EventFences fences;
 
   /**
    * Makes the inbox of a loop.
@@ -107,12 +109,13 @@ public final class NodeInbox {
     var requests = new NodeRequests(calls.questions(), NodeRequests.NO_REALM, Duration.ZERO);
     this.intakes = new NodeIngress(loop, requests);
     this.exchange = new MemoryExchange(loop, requests, realms, nodes);
+    this.fences = new EventFences(loop, requests, nodes);
     this.guarded = new GuardedSessions(loop, sessions, requests);
     this.orphanedSessions = new OrphanedSessions(loop, nodes, requests, realms);
     this.copies = new HistoryCopies(loop, requests, realms, nodes::histories);
     this.pushes = new HistoryPushes(loop, requests, this::realm);
     this.gaps = new GapExchange(loop, requests, nodes, this::realm);
-    this.traffic = new SessionTraffic(loop, requests, nodes, realms);
+    this.traffic = new SessionTraffic(loop, requests, fences, realms);
     this.channels = new NodeChannels(loop, requests);
     sessions.observe(guarded::changed);
     serveRequests();
@@ -140,6 +143,7 @@ public final class NodeInbox {
     served.add(Stranded.class, (offer, _, _) -> calls.outgoing().stranded(offer.call()));
     served.add(
         Flush.class, (_, _, reply) -> nodes.afterMail(() -> post(_ -> reply.accept(new Done()))));
+    served.add(Fence.class, (_, from, reply) -> fences.serve(from, reply));
     served.add(Ping.class, (_, _, reply) -> post(_ -> reply.accept(new Done())));
     served.add(
         SessionMessage.class,
@@ -165,9 +169,9 @@ public final class NodeInbox {
     intakes.end(realm, ingressBatch, then);
   }
 
-  /** Runs an action on any loop, once this loop's events so far have reached all nodes' loops. */
-  public void afterDelivery(Runnable then) {
-    traffic.afterDelivery(then);
+  /** See {@link io.starling.router.RouterLoop#afterDelivery}. */
+  public void afterDelivery(Uri realm, Runnable then) {
+    fences.afterDelivery(realm, then);
   }
 
   /** Handles a message, whose payload is borrowed. */

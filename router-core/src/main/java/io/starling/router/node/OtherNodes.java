@@ -110,6 +110,13 @@ public final class OtherNodes implements NodeListener {
     return inboxes.getFirst().channels.open(name);
   }
 
+  /**
+   * See {@link io.starling.router.Router#afterArrival}. All loops share the first loop's fences.
+   */
+  public void afterArrival(Uri realm, List<RemoteNode> origins, Runnable then) {
+    inboxes.getFirst().fences.afterArrival(realm, origins, then);
+  }
+
   /** Passes on a message from another node. Returns false if it is not for a channel. */
   boolean offerToChannel(Loop loop, RemoteNode from, NodeMessage.Asked message) {
     return inboxes.getFirst().channels.offer(loop, from, message);
@@ -125,15 +132,19 @@ public final class OtherNodes implements NodeListener {
   }
 
   /** Starts a task on each loop, and runs an action when all of them have reported completion. */
-  private void onEachLoop(BiConsumer<NodeInbox, Runnable> task, Runnable then) {
-    AtomicInteger left = new AtomicInteger(inboxes.size());
-    Runnable done =
-        () -> {
-          if (left.decrementAndGet() == 0) {
-            then.run();
-          }
-        };
+  void onEachLoop(BiConsumer<NodeInbox, Runnable> task, Runnable then) {
+    Runnable done = countDown(inboxes.size(), then);
     inboxes.forEach(each -> each.post(inbox -> task.accept(inbox, done)));
+  }
+
+  /** Returns a callback that runs an action when it is called for the last of several times. */
+  static Runnable countDown(int times, Runnable then) {
+    AtomicInteger left = new AtomicInteger(times);
+    return () -> {
+      if (left.decrementAndGet() == 0) {
+        then.run();
+      }
+    };
   }
 
   /** Returns who keeps the histories that outlive the node. */
@@ -161,7 +172,7 @@ public final class OtherNodes implements NodeListener {
 
   @Override
   public void flush(RemoteNode node, Runnable then) {
-    onEachLoop((inbox, done) -> inbox.traffic.flush(node, done), then);
+    onEachLoop((inbox, done) -> inbox.fences.flushAll(node, done), then);
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.SessionPeers;
-import io.starling.router.protocol.NodeRequest.Flush;
 import io.starling.router.protocol.NodeRequest.SessionMessage;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.RouterPeer;
@@ -14,7 +13,6 @@ import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,22 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionTraffic implements SessionPeers.Services {
 
-  /** Longer than a stop waits, so that a timeout is never taken for a confirmation. */
-  private static final Duration FLUSH_PATIENCE = Duration.ofMinutes(1);
-
   private final Loop loop;
   private final NodeRequests requests;
-  private final OtherNodes nodes;
+  private final EventFences fences;
   private final Function<Uri, @Nullable LocalRealm> realms;
 
   SessionTraffic(
       Loop loop,
       NodeRequests requests,
-      OtherNodes nodes,
+      EventFences fences,
       Function<Uri, @Nullable LocalRealm> realms) {
     this.loop = loop;
     this.requests = requests;
-    this.nodes = nodes;
+    this.fences = fences;
     this.realms = realms;
   }
 
@@ -76,24 +71,8 @@ final class SessionTraffic implements SessionPeers.Services {
           if (local != null && local.clusterName().equals(realm)) {
             local.execute(new RouterPeer(Ids.MAX, local, client), testament);
           }
-          afterDelivery(then);
+          fences.afterDelivery(realm, then);
         });
-  }
-
-  /** Runs an action on any loop, once this loop's events so far have reached all nodes' loops. */
-  public void afterDelivery(Runnable then) {
-    post(
-        () ->
-            requests.askWithin(
-                NodeRequests.REPLY_TIME,
-                loop.nodes().nodes(),
-                new Flush(),
-                _ -> nodes.afterMail(then)));
-  }
-
-  /** Runs an action once a node has received this loop's messages so far. */
-  void flush(RemoteNode peer, Runnable then) {
-    requests.askWithin(FLUSH_PATIENCE, List.of(peer), new Flush(), _ -> then.run());
   }
 
   private void post(Runnable work) {

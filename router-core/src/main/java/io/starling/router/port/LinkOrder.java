@@ -39,7 +39,7 @@ public final class LinkOrder {
   /** Overtakes no message, and is not overtaken. For a number without a key. */
   public static final int BARRIER = -2;
 
-  /** The request that waits for all earlier messages of its connection. */
+  /** Without a realm, this request waits for all earlier messages of its connection. */
   public static final String FLUSH_REQUEST = "starling.nodes.flush";
 
   /** The request that reports dropped events. */
@@ -47,7 +47,6 @@ public final class LinkOrder {
 
   private static final Uri FLUSH_URI = Uri.of(FLUSH_REQUEST);
   private static final Uri DROPPED_URI = Uri.of(DROPPED_REQUEST);
-  private static final Uri SESSIONS_URI = Uri.of("starling.nodes.sessions");
 
   private static final int LOOP_BITS = 6;
   private static final int COUNT_BITS = 36;
@@ -70,10 +69,7 @@ public final class LinkOrder {
     return switch (message) {
       case Published event -> keyOf(event.realm());
       case Offered offered -> keyOf(offered.realm());
-      case Asked asked ->
-          asked.procedure().equals(FLUSH_URI) || asked.procedure().equals(SESSIONS_URI)
-              ? FLUSH
-              : keyOf(asked.realm());
+      case Asked asked -> flushesAllRealms(asked) ? FLUSH : keyOf(asked.realm());
       case Continued continued -> keyIn(continued.call());
       case Released released -> keyIn(released.call());
       case Accepted accepted -> keyIn(accepted.call());
@@ -83,6 +79,10 @@ public final class LinkOrder {
       case Replied replied -> isIgnored(replied) ? NO_REALM : keyIn(replied.question());
       case Relayed relayed -> keyIn(relayed.relay());
     };
+  }
+
+  private static boolean flushesAllRealms(Asked asked) {
+    return asked.procedure().equals(FLUSH_URI) && asked.realm().text().isEmpty();
   }
 
   /** A request that expects no reply has only its loop as its number. */

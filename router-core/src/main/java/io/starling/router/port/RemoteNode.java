@@ -36,6 +36,11 @@ public interface RemoteNode {
   /** Returns whether the node takes new calls: not while it drains or does not answer. */
   boolean takesCalls();
 
+  /** Returns whether the link has closed its connections, and no event waits for them. */
+  default boolean isIdle() {
+    return false;
+  }
+
   /** Returns whether the node's version has a capability. */
   default boolean has(Capability capability) {
     return true;

@@ -60,9 +60,16 @@ public sealed interface NodeRequest<R> {
   @Declared("starling.nodes.sessions")
   record SessionMessage(byte[] message) implements NodeRequest<Done> {}
 
-  /** Waits until the sender's earlier messages have reached all of the receiver's loops. */
+  /**
+   * Waits until earlier messages of its realm, or of all realms, have reached all of the receiver's
+   * loops.
+   */
   @Declared(LinkOrder.FLUSH_REQUEST)
   record Flush() implements NodeRequest<Done> {}
+
+  /** Waits until the sender has the realm's events that any loop of the receiver has sent. */
+  @Declared("starling.nodes.fence")
+  record Fence() implements NodeRequest<Done> {}
 
   /** Is answered without delay, after the earlier messages of its realm. */
   @Declared("starling.nodes.ping")

@@ -3,6 +3,7 @@ package io.starling.router.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.NodeMessage.Accepted;
+import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
@@ -35,5 +36,15 @@ class LinkOrderTest {
     assertThat(LinkOrder.keyOf(new Accepted(1L << 50))).isEqualTo(LinkOrder.BARRIER);
     assertThat(LinkOrder.keyOf(new Replied(64, null, Payload.EMPTY))).isEqualTo(LinkOrder.BARRIER);
     assertThat(LinkOrder.keyOf(new Replied(63, null, Payload.EMPTY))).isEqualTo(LinkOrder.NO_REALM);
+  }
+
+  @Test
+  void aFlushWaitsOnlyForTheRealmThatItNames() {
+    Uri flush = Uri.of(LinkOrder.FLUSH_REQUEST);
+
+    assertThat(LinkOrder.keyOf(new Asked(0, REALM, flush, Payload.EMPTY)))
+        .isEqualTo(LinkOrder.keyOf(REALM));
+    assertThat(LinkOrder.keyOf(new Asked(0, NodeChannel.NO_REALM, flush, Payload.EMPTY)))
+        .isEqualTo(LinkOrder.FLUSH);
   }
 }

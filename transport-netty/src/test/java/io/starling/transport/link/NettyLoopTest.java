@@ -16,6 +16,7 @@ import io.starling.router.Router;
 import io.starling.router.RouterLoop;
 import io.starling.router.loop.Timer;
 import io.starling.router.port.Limits;
+import io.starling.router.port.NodeChannel;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
@@ -226,6 +227,7 @@ class NettyLoopTest {
 
     for (int i = 0; i < 50; i++) {
       core.afterDelivery(
+          NodeChannel.NO_REALM,
           () -> {
             if (handled.incrementAndGet() == 1) {
               eventLoop.execute(() -> beforeOtherWork.add(handled.get()));
@@ -378,12 +380,12 @@ class NettyLoopTest {
                 Thread.onSpinWait();
               }
               if (!beforeIo.isDone()) {
-                core.afterDelivery(this);
+                core.afterDelivery(NodeChannel.NO_REALM, this);
               }
             }
           };
 
-      eventLoop.execute(() -> core.afterDelivery(mail));
+      eventLoop.execute(() -> core.afterDelivery(NodeChannel.NO_REALM, mail));
 
       assertThat(beforeIo.get(1, TimeUnit.MINUTES)).isLessThan(1_000);
     } finally {

@@ -60,7 +60,9 @@ final class Arrival {
     try {
       previous.evict(Client.Eviction.TAKEN_OVER, session.link().origin());
     } finally {
-      previous.router().afterDelivery(() -> session.link().execute(this::claim));
+      previous
+          .router()
+          .afterDelivery(session.realm().uri(), () -> session.link().execute(this::claim));
     }
   }
 

@@ -46,7 +46,7 @@ final class ClientClaim implements Client {
   void release(boolean hasPublishedWill) {
     Runnable release = () -> execute(store -> store.connections().release(attachment));
     if (hasPublishedWill) {
-      session.router().afterDelivery(release);
+      session.router().afterDelivery(session.realm().uri(), release);
     } else {
       release.run();
     }
