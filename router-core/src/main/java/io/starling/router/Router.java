@@ -44,6 +44,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
@@ -502,6 +503,11 @@ public final class Router {
    */
   public void afterArrival(Uri realm, List<RemoteNode> origins, Runnable action) {
     otherNodes.afterArrival(realm, origins, action);
+  }
+
+  /** Returns the linked node with a name; from any thread. */
+  public Optional<RemoteNode> linkedNode(String name) {
+    return routes.nodes().stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
   /** Takes what the cluster tells of other nodes. */

@@ -8,6 +8,7 @@ import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.mqtt.persistent.state.DelayedWill;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.session.SessionCounterpart;
+import io.starling.mqtt.session.StoreChannel;
 import io.starling.router.Router;
 import io.starling.router.port.Principal;
 import io.starling.router.port.SessionPeers;
@@ -42,6 +43,7 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   private final Executor tasks;
   private final Queue<Consumer<SessionStore>> commands = new ArrayDeque<>();
   private SessionPeers.@Nullable Services router;
+  private @Nullable StoreChannel channel;
   private final Map<String, NameHistory> names = new HashMap<>();
   private BiPredicate<Principal.Rights, Resource> mayRead = (_, _) -> true;
   private long rightsVersion;
@@ -65,6 +67,7 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
 
   void start(Router started) {
     router = started.keepSessions(new SessionCounterpart(this));
+    channel = new StoreChannel(started, this);
     try {
       store.load();
     } catch (IOException failure) {
@@ -167,7 +170,7 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
 
   @Override
   public void send(String node, byte[] message) {
-    Objects.requireNonNull(router).send(node, message);
+    Objects.requireNonNull(channel).send(node, message);
   }
 
   @Override

@@ -42,7 +42,6 @@ import io.starling.router.protocol.NodeRequest.PushEvents;
 import io.starling.router.protocol.NodeRequest.RequestPushes;
 import io.starling.router.protocol.NodeRequest.RetainedSums;
 import io.starling.router.protocol.NodeRequest.Revive;
-import io.starling.router.protocol.NodeRequest.SessionMessage;
 import io.starling.router.protocol.NodeRequest.Stranded;
 import io.starling.router.protocol.RecordCodec;
 import io.starling.router.protocol.RequestType;
@@ -89,7 +88,7 @@ public final class NodeInbox {
   final OrphanedSessions orphanedSessions;
   final HistoryCopies copies;
   private final HistoryPushes pushes;
-  final SessionTraffic traffic;
+  final SessionServices sessionServices;
   final GapExchange gaps;
   final NodeChannels channels;
   final EventFences fences;
@@ -115,7 +114,7 @@ public final class NodeInbox {
     this.copies = new HistoryCopies(loop, requests, realms, nodes::histories);
     this.pushes = new HistoryPushes(loop, requests, this::realm);
     this.gaps = new GapExchange(loop, requests, nodes, this::realm);
-    this.traffic = new SessionTraffic(loop, requests, fences, realms);
+    this.sessionServices = new SessionServices(loop, fences, realms);
     this.channels = new NodeChannels(loop, requests);
     sessions.observe(guarded::changed);
     serveRequests();
@@ -145,9 +144,6 @@ public final class NodeInbox {
         Flush.class, (_, _, reply) -> nodes.afterMail(() -> post(_ -> reply.accept(new Done()))));
     served.add(Fence.class, (_, from, reply) -> fences.serve(from, reply));
     served.add(Ping.class, (_, _, reply) -> post(_ -> reply.accept(new Done())));
-    served.add(
-        SessionMessage.class,
-        (request, from, _) -> nodes.sessionPeers().received(from.node().name(), request.message()));
   }
 
   /** Returns what the loop has open with other nodes. */

@@ -99,10 +99,10 @@ public final class OtherNodes implements NodeListener {
     return inboxes.get(Math.floorMod(uri.hashCode(), inboxes.size()));
   }
 
-  /** Sets what keeps client sessions. The first loop carries its messages. */
+  /** Sets what keeps client sessions. The first loop publishes its testaments. */
   public SessionPeers.Services keepSessions(SessionPeers peers) {
     sessionPeers = peers;
-    return inboxes.getFirst().traffic;
+    return inboxes.getFirst().sessionServices;
   }
 
   /** Returns the channel with a name. The first loop carries its messages. */

@@ -6,9 +6,10 @@ import java.util.List;
 
 /**
  * Carries a feature's messages to its counterparts on other nodes. The messages of one realm arrive
- * in order, and wait in that realm's queue. They have no order with its events. They are lost when
- * the link ends, and when the other node does not listen on the channel, for example because it is
- * still starting or has an older version.
+ * in order, and wait in that realm's queue. They have no order with its events, unless a feature
+ * uses {@link io.starling.router.Router#afterArrival}. They are lost when the link ends, and when
+ * the other node does not listen on the channel, for example because it is still starting or has an
+ * older version.
  *
  * <p>The channel has no flow control, so the feature must bound what it has in flight.
  *
@@ -23,13 +24,13 @@ public interface NodeChannel {
   interface Listener {
 
     /** Called for each link that is up, and repeated occasionally. */
-    void linked(RemoteNode node);
+    default void linked(RemoteNode node) {}
 
     /** Handles a message. It can arrive before {@link #linked}, but never after {@link #lost}. */
     void received(RemoteNode node, List<?> values);
 
     /** Called when a link has ended. */
-    void lost(RemoteNode node);
+    default void lost(RemoteNode node) {}
   }
 
   /** Sets the channel's only listener. */

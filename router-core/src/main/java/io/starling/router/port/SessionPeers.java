@@ -2,36 +2,19 @@ package io.starling.router.port;
 
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.uri.Uri;
-import java.time.Duration;
 
 /**
- * Keeps client sessions that move between nodes, such as MQTT's, and talks to its counterparts on
- * the other nodes.
+ * Keeps client sessions that move between nodes, such as MQTT's.
  *
  * <p>Threads: called on any loop, so it must not block.
  */
 public interface SessionPeers {
 
   /** Keeps no sessions. */
-  SessionPeers NONE =
-      new SessionPeers() {
-        @Override
-        public void received(String node, byte[] message) {}
-
-        @Override
-        public boolean isReplaced(Uri realm, long session, Principal client) {
-          return false;
-        }
-      };
+  SessionPeers NONE = (_, _, _) -> false;
 
   /** What the router offers in return. It is safe for all threads. */
   interface Services {
-
-    /** Sends bytes to a node. They can be lost, but are not reordered. */
-    void send(String node, byte[] message);
-
-    /** Like {@link NodeChannel#whenOverdue}. */
-    void whenOverdue(String node, Duration replyTime, Runnable then);
 
     /** Returns whether all members of the cluster are reachable. */
     boolean isClusterComplete();
@@ -45,9 +28,6 @@ public interface SessionPeers {
      */
     void publishTestament(Uri realm, Principal client, Publish testament, Runnable then);
   }
-
-  /** Handles bytes from another node. */
-  void received(String node, byte[] message);
 
   /**
    * Returns whether the client of a dead node's session has returned, which voids its testament.

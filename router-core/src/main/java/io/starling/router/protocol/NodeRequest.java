@@ -56,10 +56,6 @@ public sealed interface NodeRequest<R> {
   @Declared("starling.nodes.revive")
   record Revive(long loop) implements NodeRequest<List<Long>> {}
 
-  /** Carries a message between the stores of MQTT sessions. It has no reply. */
-  @Declared("starling.nodes.sessions")
-  record SessionMessage(byte[] message) implements NodeRequest<Done> {}
-
   /**
    * Waits until earlier messages of its realm, or of all realms, have reached all of the receiver's
    * loops.

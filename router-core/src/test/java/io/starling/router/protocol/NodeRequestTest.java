@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 class NodeRequestTest {
 
   private static final Path SAMPLES = Path.of("src/test/resources/node-requests/c000d3fd.txt");
-  private static final int SAMPLED_REQUESTS = 37;
+  private static final int SAMPLED_REQUESTS = 36;
 
   private final ValueCodec cbor = new ValueCodec(SerializerFormat.CBOR);
 

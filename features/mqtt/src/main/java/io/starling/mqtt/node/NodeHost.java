@@ -6,10 +6,12 @@ import io.starling.kit.RealmStore;
 import io.starling.kit.data.ClusterContact;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.Loss;
+import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.mqtt.persistent.replica.Placement;
 import io.starling.mqtt.persistent.state.DelayedWill;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.session.SessionCounterpart;
+import io.starling.mqtt.session.StoreChannel;
 import io.starling.router.Router;
 import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.Access;
@@ -66,6 +68,7 @@ final class NodeHost implements Host {
   private final long startedNanos = System.nanoTime();
   private volatile @Nullable Router router;
   private volatile SessionPeers.@Nullable Services services;
+  private volatile @Nullable StoreChannel channel;
   private @Nullable FileDisk disk;
   private @Nullable FileDisk earlyDisk;
   private @Nullable Authorizer grants;
@@ -90,10 +93,11 @@ final class NodeHost implements Host {
     this.pool = memory.addPoolWithinTotal("mqtt_sessions", memory.heap() / HEAP_DIVISOR);
   }
 
-  void connect(Router started, SessionPeers counterpart) {
+  void connect(Router started, StoreExecutor sessions) {
     router = started;
     grants = new DirectoryAuthorizer(realms.directory());
-    services = started.keepSessions(counterpart);
+    services = started.keepSessions(new SessionCounterpart(sessions));
+    channel = new StoreChannel(started, sessions);
   }
 
   private SessionPeers.Services services() {
@@ -175,13 +179,14 @@ final class NodeHost implements Host {
 
   @Override
   public void send(String to, byte[] message) {
-    services().send(to, message);
+    Objects.requireNonNull(channel).send(to, message);
   }
 
   @Override
   public BooleanSupplier replyDeadline(String node, long replyMillis) {
     AtomicBoolean isOverdue = new AtomicBoolean();
-    services().whenOverdue(node, Duration.ofMillis(replyMillis), () -> isOverdue.set(true));
+    Objects.requireNonNull(channel)
+        .whenOverdue(node, Duration.ofMillis(replyMillis), () -> isOverdue.set(true));
     return isOverdue::get;
   }
 

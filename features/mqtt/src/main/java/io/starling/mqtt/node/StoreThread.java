@@ -11,7 +11,6 @@ import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.SessionSettings;
 import io.starling.mqtt.persistent.SessionStore;
 import io.starling.mqtt.persistent.StoreExecutor;
-import io.starling.mqtt.session.SessionCounterpart;
 import io.starling.router.Router;
 import io.starling.router.loop.GuardedWork;
 import io.starling.store.log.JournalKeys;
@@ -117,7 +116,7 @@ public final class StoreThread implements StoreExecutor {
     }
     cluster.followNodes(this::nodesChanged);
     synchronized (this) {
-      host.connect(router, new SessionCounterpart(this));
+      host.connect(router, this);
       isLoaded = true;
       if (isWanted || host.hasJournal()) {
         activate();

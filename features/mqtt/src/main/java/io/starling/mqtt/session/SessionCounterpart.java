@@ -12,7 +12,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.Map;
 
 /**
- * Passes the other nodes' messages to the session store, and tells the router which wills are void.
+ * Publishes delayed wills through the router, and tells it which wills are void.
  *
  * <p>Threads: safe for all.
  */
@@ -62,11 +62,6 @@ public final class SessionCounterpart implements SessionPeers {
         clientId,
         client.createdMillis(),
         client.authrole());
-  }
-
-  @Override
-  public void received(String node, byte[] message) {
-    sessions.execute(store -> store.received(node, message));
   }
 
   @Override
