@@ -218,6 +218,11 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   }
 
   @Override
+  public void afterEventsOf(String node, String realm, Runnable then) {
+    Objects.requireNonNull(channel).afterEventsOf(node, realm, then);
+  }
+
+  @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     SessionCounterpart.publishWill(
         this, Objects.requireNonNull(router), owner, will, () -> execute(_ -> then.run()));

@@ -278,6 +278,11 @@ final class NodeHost implements Host {
   }
 
   @Override
+  public void afterEventsOf(String node, String realm, Runnable then) {
+    Objects.requireNonNull(channel).afterEventsOf(node, realm, then);
+  }
+
+  @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     SessionCounterpart.publishWill(this, services(), owner, will, () -> storeThread.execute(then));
   }

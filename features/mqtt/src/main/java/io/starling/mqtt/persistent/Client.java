@@ -4,6 +4,7 @@ import io.starling.mqtt.packet.Delivery;
 import io.starling.mqtt.persistent.replica.PeerMessage;
 import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.Receipt;
+import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.Subscription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +44,14 @@ public interface Client {
    *
    * @param delivery null for PUBREL
    * @param content the stored form of {@code delivery}
+   * @param entry its entry in the queue, of which a connection reads only the final fields
    * @param ageMillis how long the message has been queued
    */
   record Outgoing(
       int packetId,
       @Nullable Delivery delivery,
       @Nullable Content content,
+      @Nullable StoredMessage entry,
       boolean isDuplicate,
       long ageMillis) {}
 

@@ -238,7 +238,9 @@ final class Exchange {
             sent.step == Progress.Step.PUBACK ? 1 : 2,
             now.retain(),
             now.subscriptionIds());
-    output.add(new Client.Outgoing(sent.packetId, again, content, true, ageOf(sent.message)));
+    output.add(
+        new Client.Outgoing(
+            sent.packetId, again, content, sent.message, true, ageOf(sent.message)));
   }
 
   /** Handles an acknowledgement that ends an exchange: PUBACK, PUBCOMP or a failed PUBREC. */
@@ -267,7 +269,7 @@ final class Exchange {
   }
 
   private void sendRelease(int packetId) {
-    output.add(new Client.Outgoing(packetId, null, null, false, 0));
+    output.add(new Client.Outgoing(packetId, null, null, null, false, 0));
   }
 
   /** Gives up a message. The client may hold the id of a repeated QoS 2 message until PUBREL. */
@@ -374,7 +376,8 @@ final class Exchange {
     if (delivery != null) {
       StoredMessage message = sent.message;
       output.add(
-          new Client.Outgoing(sent.packetId, delivery, message.content(), false, ageOf(message)));
+          new Client.Outgoing(
+              sent.packetId, delivery, message.content(), message, false, ageOf(message)));
     }
   }
 

@@ -101,6 +101,12 @@ public interface Host extends Environment {
   /** Returns whether a member is down, even one that the cluster is complete without. */
   boolean mayMemberReturn();
 
+  /**
+   * Runs {@code then} on any thread, once this node has routed the events of a realm that it and
+   * the named node have routed so far.
+   */
+  void afterEventsOf(String node, String realm, Runnable then);
+
   /** Publishes a will. Runs {@code then} in a later turn, once the will has reached all nodes. */
   void publishWill(Owner owner, DelayedWill will, Runnable then);
 

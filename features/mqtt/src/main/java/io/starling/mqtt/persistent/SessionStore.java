@@ -47,6 +47,7 @@ public final class SessionStore implements Closeable {
   private final Connections connections;
   private final EarlyJournal earlyJournal;
   private final Intake intake;
+  private final RoutedEvents routedEvents;
   private final Groups groups;
   private final QueueTrimmer trimmer;
   private final Housekeeping housekeeping;
@@ -81,6 +82,7 @@ public final class SessionStore implements Closeable {
     this.connections = new Connections(host, replica, quotas, claims, memory);
     this.earlyJournal = new EarlyJournal(host);
     this.intake = new Intake(settings, host, replica, quotas, connections, earlyJournal);
+    this.routedEvents = new RoutedEvents(host, replica);
     this.groups = new Groups(settings, host, replica, connections, memory);
     this.trimmer = new QueueTrimmer(settings, host, replica, connections, groups);
     this.housekeeping = new Housekeeping(host, replica, connections, claims);
@@ -134,6 +136,7 @@ public final class SessionStore implements Closeable {
       connections.exchanges().tick();
       groups.tick();
       displaced.tick();
+      routedEvents.tick();
       deletedOwners.tick();
       housekeeping.tick();
       lacksCopies = replica.lacksCopies();
@@ -190,6 +193,11 @@ public final class SessionStore implements Closeable {
   /** Returns the commands for publications. */
   public Intake intake() {
     return intake;
+  }
+
+  /** Returns how far the router has caught up with the stored messages. */
+  public RoutedEvents routedEvents() {
+    return routedEvents;
   }
 
   /** Returns the commands for shared subscriptions. */
@@ -416,6 +424,7 @@ public final class SessionStore implements Closeable {
     @Override
     public void membersChanged() {
       groups.membersChanged();
+      routedEvents.membersChanged();
       connections.router().agreement().withdraw();
       housekeeping.visitSoon();
     }

@@ -72,13 +72,7 @@ final class ClientClaim implements Client {
   public void send(List<Outgoing> packets, @Nullable Runnable written) {
     session
         .link()
-        .execute(
-            () -> {
-              Objects.requireNonNull(session.persistent()).send(packets);
-              if (written != null) {
-                session.outbound().releaseWhenWritten(written);
-              }
-            });
+        .execute(() -> Objects.requireNonNull(session.persistent()).send(packets, written));
   }
 
   @Override

@@ -127,6 +127,11 @@ final class DeliveryOrder extends Timer {
     return entry;
   }
 
+  /** Returns whether the router has reported a stored message, and so all events before it. */
+  boolean expects(Content content) {
+    return expected.containsKey(content.provenance().publication());
+  }
+
   /** Holds a QoS 0 message until all messages that are expected now have been sent. */
   void hold(Delivery delivery) {
     Held entry = new Held(++lastNumber, delivery, session.link().loop().currentTime());
@@ -198,7 +203,10 @@ final class DeliveryOrder extends Timer {
     isAskingStore = true;
     long upTo = lastNumber;
     ClientClaim claim = session.claim();
-    Runnable then = claim.onLoop(() -> stopExpecting(upTo));
+    Runnable then =
+        claim.onLoop(
+            () ->
+                Objects.requireNonNull(session.persistent()).afterSent(() -> stopExpecting(upTo)));
     claim.execute(store -> store.exchanges().afterQueued(claim.attachment(), then));
   }
 

@@ -39,6 +39,7 @@ final class FilterRequest {
   private boolean isWaiting;
   private boolean needsRoutes;
   private boolean isSaved;
+  private boolean hasAwaitedValues;
 
   private FilterRequest(MqttSession session, PacketType ack, int packetId, int count, Step step) {
     this.session = session;
@@ -139,6 +140,11 @@ final class FilterRequest {
         return;
       }
     }
+    if (!hasAwaitedValues && session.subscriptions().hasDeferredReplay()) {
+      hold();
+      awaitRetainedValues();
+      return;
+    }
     while (session.subscriptions().hasDeferredReplay() && session.isConnected()) {
       if (yields()) {
         return;
@@ -146,6 +152,14 @@ final class FilterRequest {
       session.subscriptions().startDeferredReplay();
     }
     end();
+  }
+
+  /** A value that was published before the subscription was stored can still be on its way. */
+  private void awaitRetainedValues() {
+    hasAwaitedValues = true;
+    session
+        .router()
+        .afterArrival(session.realm().uri(), () -> session.link().execute(this::proceed));
   }
 
   /** Continues later if the turn is over, and returns whether it is. */

@@ -10,20 +10,26 @@ import io.starling.mqtt.persistent.Publication;
 import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.Provenance;
 import io.starling.mqtt.persistent.state.Receipt;
+import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** The QoS 1 and 2 traffic of a persistent session, between its connection and the store. */
 final class PersistentSession {
+
+  /** Sends a packet from the store, or does what must follow the packets before it. */
+  private record Step(Client.@Nullable Outgoing packet, Runnable action) {}
 
   private final MqttSession session;
   private final ClientClaim claim;
@@ -37,6 +43,11 @@ final class PersistentSession {
 
   /** Exists only while messages are on their way through the store. */
   private @Nullable DeliveryOrder order;
+
+  /** Exists only while a stored message waits for the router's earlier events. */
+  private @Nullable Queue<Step> steps;
+
+  private boolean awaitsFence;
 
   /** Whether QoS 0 messages must wait for those that were queued before this connection. */
   private boolean mayHaveBacklog;
@@ -90,6 +101,9 @@ final class PersistentSession {
       claim.execute(store -> store.intake().enqueue(attachment, delivery, provenance));
     } else {
       order().expectLive(publication, message.topic().uri(), message.retain());
+      if (steps != null && isNext(publication)) {
+        session.link().execute(this::proceed);
+      }
     }
     return SendResult.SENT;
   }
@@ -110,6 +124,7 @@ final class PersistentSession {
   int discardHeld() {
     DeliveryOrder former = order;
     order = null;
+    steps = null;
     if (former == null) {
       return 0;
     }
@@ -117,24 +132,80 @@ final class PersistentSession {
     return former.heldMessages();
   }
 
-  /** Sends packets from the store. */
-  void send(List<Client.Outgoing> packets) {
-    for (int i = 0; i < packets.size() && session.isConnected(); i++) {
-      Client.Outgoing packet = packets.get(i);
-      Delivery delivery = packet.delivery();
-      if (delivery == null) {
-        session.outbound().release(packet.packetId());
-      } else {
-        sendInOrder(packet, delivery, Objects.requireNonNull(packet.content()));
-      }
+  /** See {@link Client#send}. */
+  void send(List<Client.Outgoing> packets, @Nullable Runnable written) {
+    packets.forEach(packet -> add(new Step(packet, () -> send(packet))));
+    if (written != null) {
+      add(new Step(null, () -> session.outbound().releaseWhenWritten(written)));
+    }
+    proceed();
+  }
+
+  private void send(Client.Outgoing packet) {
+    Delivery delivery = packet.delivery();
+    if (delivery == null) {
+      session.outbound().release(packet.packetId());
+    } else {
+      sendInOrder(packet, delivery, Objects.requireNonNull(packet.content()));
+    }
+  }
+
+  /** Runs an action once the store's packets so far have been sent. */
+  void afterSent(Runnable action) {
+    add(new Step(null, action));
+    proceed();
+  }
+
+  private void add(Step step) {
+    steps = steps == null ? new ArrayDeque<>() : steps;
+    steps.add(step);
+  }
+
+  private void proceed() {
+    while (steps != null && session.isConnected() && passes(steps.element().packet())) {
+      Step next = steps.remove();
+      steps = steps.isEmpty() ? null : steps;
+      next.action().run();
     }
     dropOrderIfIdle();
     session.outbound().drain();
   }
 
+  private boolean isNext(long publication) {
+    Client.Outgoing next = Objects.requireNonNull(steps).element().packet();
+    Content content = next == null ? null : next.content();
+    return content != null && content.provenance().publication() == publication;
+  }
+
+  /**
+   * Returns whether a packet overtakes no QoS 0 message. The router's event for it proves that, but
+   * may never come, so it otherwise starts a fence.
+   */
+  private boolean passes(Client.@Nullable Outgoing packet) {
+    Content content = packet == null ? null : packet.content();
+    if (content == null || content.isReplay() || (order != null && order.expects(content))) {
+      return true;
+    }
+    StoredMessage entry = Objects.requireNonNull(Objects.requireNonNull(packet).entry());
+    if (session.realm().service().sessions().store().routedEvents().reach(entry)) {
+      return true;
+    }
+    if (!awaitsFence) {
+      awaitsFence = true;
+      claim.execute(store -> store.routedEvents().await(entry, claim.onLoop(this::fencePassed)));
+    }
+    return false;
+  }
+
+  private void fencePassed() {
+    awaitsFence = false;
+    proceed();
+  }
+
   private void dropOrderIfIdle() {
     if (order != null && order.isIdle() && !order.isAskingStore()) {
-      discardHeld();
+      order.stop();
+      order = null;
     }
   }
 

@@ -43,6 +43,11 @@ public final class StoreChannel implements NodeChannel.Listener {
             to -> channel.whenOverdue(to, NodeChannel.NO_REALM, replyTime, then), then);
   }
 
+  /** See {@link Router#afterArrival}. */
+  public void afterEventsOf(String node, String realm, Runnable then) {
+    router.afterArrival(Uri.of(realm), router.linkedNode(node).stream().toList(), then);
+  }
+
   @Override
   public void received(RemoteNode node, List<?> values) {
     byte[] message = (byte[]) values.getFirst();

@@ -168,6 +168,11 @@ public class SimulatedHost implements Host {
   }
 
   @Override
+  public void afterEventsOf(String node, String realm, Runnable then) {
+    then.run();
+  }
+
+  @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     throw new IllegalStateException("there is no router for a will");
   }

@@ -436,6 +436,15 @@ public final class Peers {
     return responsive.stream().map(Peer::name).toList();
   }
 
+  /** Returns the name of an origin's node, or this node's if no other live node has the origin. */
+  public String nameOf(long origin) {
+    return all.values().stream()
+        .filter(peer -> peer.origin() == origin)
+        .map(Peer::name)
+        .findFirst()
+        .orElse(environment.nodeName());
+  }
+
   /** Returns whether no other node is responsive. */
   public boolean isAlone() {
     return responsive.isEmpty();
