@@ -48,6 +48,9 @@ final class ClaimRouter {
 
     /** Closes a connection that loses to a claim. The result is true once it is gone. */
     BooleanSupplier enforce(Claim claim);
+
+    /** Returns whether a will of a claim's session has not reached all nodes yet. */
+    boolean hasWillInTransit(Claim claim);
   }
 
   private record Closing(String node, long stamp, BooleanSupplier isGone) {}
@@ -192,10 +195,13 @@ final class ClaimRouter {
     return peers.placement().isPartial() ? mailbox.end().max(own) : own;
   }
 
-  /** Registers a claim. Until all nodes have registered theirs, any node can be a claimant. */
+  /**
+   * Registers a claim. Until all nodes have registered theirs, any node can be a claimant. The same
+   * answer makes a claim wait for a delayed will that this steward has published.
+   */
   private ClaimMessage.Claimants claimantsOf(String node, Claim claim) {
     ClaimMessage.Claimants known = registry.add(node, claim);
-    if (agreement.isUnanimous()) {
+    if (agreement.isUnanimous() && !local.hasWillInTransit(claim)) {
       return known;
     }
     List<String> all = new ArrayList<>(peers.names());

@@ -45,6 +45,7 @@ public final class Connections {
   private final Overwrites overwrites;
   private final ClaimRouter router;
   private final AbandonedGroups abandonedGroups;
+  private final WillsInTransit wills = new WillsInTransit();
   private final LongMap<Attachment> attached = new LongMap<>();
 
   Connections(Host host, Replica replica, Quotas quotas, Claims claims, DeliveryMemory memory) {
@@ -68,6 +69,32 @@ public final class Connections {
 
   AbandonedGroups abandonedGroups() {
     return abandonedGroups;
+  }
+
+  /** Records that a connection has published its will. {@link #willArrived} follows. */
+  public void willPublished(Attachment attachment) {
+    wills.add(attachment.id);
+  }
+
+  /** A connection's will has reached all nodes. */
+  public void willArrived(Attachment attachment) {
+    wills.remove(attachment.id);
+  }
+
+  /** Publishes a delayed will, and runs {@code then} once it has reached all nodes. */
+  void publishWill(long id, Owner owner, DelayedWill will, Runnable then) {
+    wills.add(id);
+    host.publishWill(
+        owner,
+        will,
+        () -> {
+          then.run();
+          wills.remove(id);
+        });
+  }
+
+  WillsInTransit wills() {
+    return wills;
   }
 
   Takeovers takeovers() {
@@ -151,7 +178,9 @@ public final class Connections {
     SessionRecord stored = mailbox == null ? null : mailbox.record();
     SessionRecord earlier = mailbox == null ? null : mailbox.session();
     UserMatch user = earlier == null ? null : UserMatch.of(host, earlier.owner(), request.owner());
-    if (stored != null && stored.version().epoch() >= attachment.stamp) {
+    if (wills.contains(attachment.id)) {
+      openAfterWills(attachment, request);
+    } else if (stored != null && stored.version().epoch() >= attachment.stamp) {
       claim(attachment, request);
     } else if (replica.table().displaced().contains(attachment.id)) {
       evict(attachment, Client.Eviction.UNAVAILABLE);
@@ -166,6 +195,11 @@ public final class Connections {
     } else {
       replace(attachment, request, earlier);
     }
+  }
+
+  private void openAfterWills(Attachment attachment, Attachment.Request request) {
+    wills.afterArrival(
+        attachment.id, () -> then(attachment, () -> open(attachment, request)).accept(true));
   }
 
   private boolean isResumed(SessionRecord earlier, Attachment.Request request) {
@@ -187,10 +221,8 @@ public final class Connections {
       replica.write(
           new Change.Update(
               attachment.id, earlier.withoutWill(earlier.version().by(host.origin()))));
-      host.publishWill(
-          earlier.owner(),
-          will,
-          () -> then(attachment, () -> open(attachment, request)).accept(true));
+      publishWill(attachment.id, earlier.owner(), will, () -> {});
+      openAfterWills(attachment, request);
       return;
     }
     if (earlier != null) {

@@ -12,9 +12,7 @@ import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.security.directory.UserStatus;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +37,6 @@ final class Housekeeping {
   private final Connections connections;
   private final Claims claims;
   private final MissingMembers missing;
-  private final Set<Long> publishingWills = new HashSet<>();
   private Map<Long, Long> unusedSinceMillis = new HashMap<>();
 
   /**
@@ -181,7 +178,7 @@ final class Housekeeping {
   private boolean isBusy(long id, SessionRecord record) {
     Attachment local = connections.find(id);
     long epoch = record.version().epoch();
-    return publishingWills.contains(id)
+    return connections.wills().contains(id)
         || (local != null && local.stamp > epoch && !local.isClosed())
         || claims.isClaimed(id, epoch, CLAIM_MILLIS)
         || connections.router().registry().isClaimed(id, epoch, CLAIM_MILLIS);
@@ -189,15 +186,15 @@ final class Housekeeping {
 
   /** The will is removed after its publication, so a crash can repeat it but not lose it. */
   private void publishWill(long id, SessionRecord record, DelayedWill will) {
-    publishingWills.add(id);
+
     if (!replica.peers().isComplete()) {
       claims.publishedBlindly(id, replica.clock().next());
     }
-    host.publishWill(
+    connections.publishWill(
+        id,
         record.owner(),
         will,
         () -> {
-          publishingWills.remove(id);
           SessionRecord.Version next = record.version().by(host.origin());
           replica.write(new Change.Update(id, record.withoutWill(next)));
         });

@@ -56,7 +56,13 @@ final class Takeovers implements ClaimRouter.Local {
   @Override
   public BooleanSupplier enforce(Claim claim) {
     Attachment loser = evictFor(claim);
-    return () -> loser == null || loser.state == Attachment.State.RELEASED;
+    return () ->
+        (loser == null || loser.state == Attachment.State.RELEASED) && !hasWillInTransit(claim);
+  }
+
+  @Override
+  public boolean hasWillInTransit(Claim claim) {
+    return connections.wills().contains(claim.id());
   }
 
   /**
@@ -74,7 +80,10 @@ final class Takeovers implements ClaimRouter.Local {
         losers.add(loser);
       }
     }
-    return () -> losers.stream().allMatch(loser -> loser.state == Attachment.State.RELEASED);
+    List<Claim> afterWills = remote.stream().filter(this::hasWillInTransit).toList();
+    return () ->
+        losers.stream().allMatch(loser -> loser.state == Attachment.State.RELEASED)
+            && afterWills.stream().noneMatch(this::hasWillInTransit);
   }
 
   /** A connection that has missed its successor must close, because its will is void. */

@@ -42,14 +42,24 @@ final class ClientClaim implements Client {
     return () -> session.link().execute(action);
   }
 
-  /** Frees the client id. A new connection waits for that, and so for any will. */
-  void release(boolean hasPublishedWill) {
-    Runnable release = () -> execute(store -> store.connections().release(attachment));
-    if (hasPublishedWill) {
-      session.router().afterDelivery(session.realm().uri(), release);
-    } else {
-      release.run();
-    }
+  /**
+   * Keeps new connections waiting until the will has reached all nodes, and then runs an action.
+   */
+  void afterWill(Runnable then) {
+    execute(store -> store.connections().willPublished(attachment));
+    session
+        .router()
+        .afterDelivery(
+            session.realm().uri(),
+            () -> {
+              execute(store -> store.connections().willArrived(attachment));
+              session.link().execute(then);
+            });
+  }
+
+  /** Frees the client id. A new connection on another node waits for that. */
+  void release() {
+    execute(store -> store.connections().release(attachment));
   }
 
   @Override

@@ -416,23 +416,26 @@ final class MqttSession extends PacketConnection {
     subscriptions.discardFilters();
     stored = null;
     awaited = null;
-    if (handle != null) {
-      realm.release(this);
-    }
     if (persistent != null) {
       persistent.end();
     }
-    if (claim != null) {
-      releaseClientId(claim);
+    ClientClaim held = claim;
+    if (held != null && hasWill) {
+      held.afterWill(() -> releaseClientId(held));
+    } else if (held != null) {
+      releaseClientId(held);
+    }
+    if (handle != null) {
+      realm.release(this);
     }
   }
 
   /** A successor on another node would be refused a procedure whose route it still has. */
   private void releaseClientId(ClientClaim held) {
     if (procedures != null && procedures.hasRegistrations()) {
-      router().whenRoutesActive(() -> link().execute(() -> held.release(hasWill)));
+      router().whenRoutesActive(held::release);
     } else {
-      held.release(hasWill);
+      held.release();
     }
   }
 
