@@ -43,6 +43,7 @@ final class GuardedSessions {
   private final Loop loop;
   private final Sessions sessions;
   private final NodeRequests requests;
+  private final EventFences fences;
   private final Serializers serializers = new Serializers();
   private final Set<Long> untold = new LinkedHashSet<>();
   private @Nullable RemoteNode guardian;
@@ -51,14 +52,25 @@ final class GuardedSessions {
   private boolean isTelling;
   private boolean hasHadSessions;
 
-  GuardedSessions(Loop loop, Sessions sessions, NodeRequests requests) {
+  GuardedSessions(Loop loop, Sessions sessions, NodeRequests requests, EventFences fences) {
     this.loop = loop;
     this.sessions = sessions;
     this.requests = requests;
+    this.fences = fences;
   }
 
-  /** Called when a session has begun or ended, or has other testaments. */
-  void changed(long session) {
+  /** The guardian keeps published testaments until all nodes have them, so a crash loses none. */
+  void changed(Session session, boolean publishesTestaments) {
+    long id = session.id();
+    if (publishesTestaments && guardian != null) {
+      fences.afterDelivery(
+          session.realm().clusterName(), () -> Loop.postFromOutside(loop, () -> report(id), 0));
+    } else {
+      report(id);
+    }
+  }
+
+  private void report(long session) {
     if (!hasHadSessions && candidates().anyMatch(this::isCloserThanGuardian)) {
       // Every node's first link is to a seed, which would otherwise guard the whole cluster.
       choose();

@@ -109,7 +109,7 @@ public final class NodeInbox {
     this.intakes = new NodeIngress(loop, requests);
     this.exchange = new MemoryExchange(loop, requests, realms, nodes);
     this.fences = new EventFences(loop, requests, nodes);
-    this.guarded = new GuardedSessions(loop, sessions, requests);
+    this.guarded = new GuardedSessions(loop, sessions, requests, fences);
     this.orphanedSessions = new OrphanedSessions(loop, nodes, requests, realms);
     this.copies = new HistoryCopies(loop, requests, realms, nodes::histories);
     this.pushes = new HistoryPushes(loop, requests, this::realm);

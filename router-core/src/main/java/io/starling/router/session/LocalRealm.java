@@ -235,7 +235,12 @@ public final class LocalRealm {
 
   /** Called when a session has other testaments. */
   void changed(Session session) {
-    sessions.changed(session);
+    sessions.changed(session, false);
+  }
+
+  /** Called when a session that stays has published some of its testaments. */
+  void published(Session session) {
+    sessions.changed(session, true);
   }
 
   /** Returns the open session of an id in this realm on this loop, or null. */

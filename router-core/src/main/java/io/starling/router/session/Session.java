@@ -484,8 +484,12 @@ public final class Session extends Peer {
     realm.dealer().setDetached(participant, true);
     if (testaments != null) {
       testaments.take(Testaments.Scope.DETACHED, testament -> realm.execute(this, testament));
-      testamentsChanged();
+      realm.published(this);
     }
+  }
+
+  boolean hasTestaments() {
+    return testaments != null;
   }
 
   /** Hands over what is published when this session ends. */

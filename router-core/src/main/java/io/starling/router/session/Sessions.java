@@ -41,7 +41,7 @@ public final class Sessions {
   private @Nullable Runnable whenEmpty;
   private final NodeRelays relays = new NodeRelays(this);
   private DrainScope drainScope = DrainScope.ALL;
-  private LongConsumer observer = session -> {};
+  private Observer observer = (_, _) -> {};
 
   /**
    * Makes an empty collection.
@@ -270,13 +270,21 @@ public final class Sessions {
     return relays;
   }
 
-  /** Says who is told, by their ids, which sessions begin, end or have other testaments. */
-  public void observe(LongConsumer next) {
+  /** Learns which sessions begin, end or have other testaments. */
+  @FunctionalInterface
+  public interface Observer {
+
+    /** Called for each change, which can include the publication of testaments. */
+    void changed(Session session, boolean publishesTestaments);
+  }
+
+  /** Sets the only observer. */
+  public void observe(Observer next) {
     observer = next;
   }
 
-  void changed(Session session) {
-    observer.accept(session.id());
+  void changed(Session session, boolean publishesTestaments) {
+    observer.changed(session, publishesTestaments);
   }
 
   /** Hands over the ids of all open sessions. */
@@ -337,14 +345,14 @@ public final class Sessions {
   void opened(Session session) {
     open.put(session.id(), session);
     session.realm().opened(session);
-    changed(session);
+    changed(session, false);
   }
 
   /** Takes a session out and ends it. */
   void end(Session session) {
     open.remove(session.id());
     session.realm().closed(session);
-    changed(session);
+    changed(session, session.hasTestaments());
     Runnable action = whenEmpty;
     if (open.size() == 0 && action != null) {
       whenEmpty = null;
