@@ -103,7 +103,7 @@ final class RetentionMeta {
     var options = new ClearRetained.Options(given, resetsRevisions(call) ? true : null, null);
     ClearRetained request = new ClearRetained(Uri.of(call.text(0)), options, stamp);
     long here = clear(request, call.loop().now());
-    procedures.askOthers(
+    procedures.surveyOthers(
         call, request, replies -> call.result(mostOf(here, Reply.results(replies)), replies));
   }
 
