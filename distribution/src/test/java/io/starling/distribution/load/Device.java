@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
-/** One MQTT 3.1.1 connection of a persistent session, which gets small numbers at QoS 1. */
+/** One MQTT 3.1.1 connection of a persistent session, whose messages are small numbers. */
 public final class Device extends ChannelInboundHandlerAdapter {
 
   private static final int CONNECT = 0x10;
@@ -27,12 +27,19 @@ public final class Device extends ChannelInboundHandlerAdapter {
   private static final int PUBACK = 0x40;
   private static final int SUBSCRIBE = 0x82;
   private static final int SUBACK = 0x90;
+  private static final int DISCONNECT = 0xE0;
+  private static final int SESSION_EXPIRY = 0x11;
+  private static final int WILL_DELAY = 0x18;
+
+  /** A message at QoS 0 that the broker publishes if the connection is lost. */
+  record Will(String topic, int value, int delaySeconds) {}
 
   private final IntConsumer receiver;
   private final ByteBuf input = Unpooled.buffer();
   private final CompletableFuture<Integer> connected = new CompletableFuture<>();
   private final CompletableFuture<Integer> subscribed = new CompletableFuture<>();
   private final Channel channel;
+  private int lastPacketId = 1;
 
   Device(Host host, String id, IntConsumer receiver) throws Exception {
     this(host.mqttPort(), id, Application.USER, receiver);
@@ -40,6 +47,10 @@ public final class Device extends ChannelInboundHandlerAdapter {
 
   /** Connects to a port on loopback, and logs in without a password. */
   public Device(int port, String id, String user, IntConsumer receiver) throws Exception {
+    this(port, id, user, null, receiver);
+  }
+
+  Device(int port, String id, String user, Will will, IntConsumer receiver) throws Exception {
     this.receiver = receiver;
     this.channel =
         new Bootstrap()
@@ -51,19 +62,41 @@ public final class Device extends ChannelInboundHandlerAdapter {
             .connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
             .sync()
             .channel();
-    byte[] versionFlagsAndKeepAlive = {4, (byte) 0x80, 0, 0};
-    send(
-        CONNECT,
-        text("MQTT")
-            .writeBytes(versionFlagsAndKeepAlive)
-            .writeBytes(text(id))
-            .writeBytes(text(user)));
+    send(CONNECT, (will == null ? login(id) : login(id, will)).writeBytes(text(user)));
     expect(connected, 0);
+  }
+
+  private static ByteBuf login(String id) {
+    byte[] versionFlagsAndKeepAlive = {4, (byte) 0x80, 0, 0};
+    return text("MQTT").writeBytes(versionFlagsAndKeepAlive).writeBytes(text(id));
+  }
+
+  /** A will delay needs MQTT 5, so a device with a will can neither subscribe nor publish. */
+  private static ByteBuf login(String id, Will will) {
+    byte[] versionFlagsAndKeepAlive = {5, (byte) 0x84, 0, 0};
+    return text("MQTT")
+        .writeBytes(versionFlagsAndKeepAlive)
+        .writeBytes(onlyProperty(SESSION_EXPIRY, Integer.MAX_VALUE))
+        .writeBytes(text(id))
+        .writeBytes(onlyProperty(WILL_DELAY, will.delaySeconds()))
+        .writeBytes(text(will.topic()))
+        .writeBytes(text(Integer.toString(will.value())));
+  }
+
+  private static ByteBuf onlyProperty(int id, int value) {
+    return Unpooled.buffer().writeByte(1 + Integer.BYTES).writeByte(id).writeInt(value);
   }
 
   public void subscribe(String topic) throws Exception {
     send(SUBSCRIBE, Unpooled.buffer().writeShort(1).writeBytes(text(topic)).writeByte(1));
     expect(subscribed, 1);
+  }
+
+  /** Publishes a message, and does not wait for its acknowledgement. */
+  void publish(String topic, int qos, boolean retain, int value) {
+    ByteBuf body = qos == 0 ? text(topic) : text(topic).writeShort(++lastPacketId);
+    body.writeCharSequence(Integer.toString(value), UTF_8);
+    send(PUBLISH | qos << 1 | (retain ? 1 : 0), body);
   }
 
   public void close() {
@@ -93,15 +126,20 @@ public final class Device extends ChannelInboundHandlerAdapter {
     input.writeBytes((ByteBuf) bytes);
     ((ByteBuf) bytes).release();
     while (input.isReadable(2) && input.isReadable(2 + input.getByte(input.readerIndex() + 1))) {
-      int type = input.readByte() & 0xF0;
+      int header = input.readByte();
+      int type = header & 0xF0;
       ByteBuf body = input.readSlice(input.readByte());
       switch (type) {
         case CONNACK -> connected.complete((int) body.getByte(1));
         case SUBACK -> subscribed.complete((int) body.getByte(2));
         case PUBLISH -> {
-          send(PUBACK, Unpooled.buffer().writeShort(body.skipBytes(body.readShort()).readShort()));
+          body.skipBytes(body.readShort());
+          if ((header & 0x06) != 0) {
+            send(PUBACK, Unpooled.buffer().writeShort(body.readShort()));
+          }
           receiver.accept(Integer.parseInt(body.toString(UTF_8)));
         }
+        case PUBACK, DISCONNECT -> {}
         default -> throw new AssertionError("unexpected packet type " + type);
       }
     }

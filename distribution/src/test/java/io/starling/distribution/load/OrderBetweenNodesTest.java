@@ -1,0 +1,361 @@
+package io.starling.distribution.load;
+
+import static io.starling.distribution.load.Deployment.REALM;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+import io.starling.client.PresenceListener;
+import io.starling.client.PresenceUser;
+import io.starling.client.PublishRequest;
+import io.starling.client.WampClient;
+import io.starling.router.port.LinkOrder;
+import io.starling.simulator.InVirtualTime;
+import io.starling.simulator.Simulation;
+import io.starling.testing.FullTier;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * One queue from the origin to the other node is delayed, and each feature must keep its documented
+ * order. A node gives new connections to its loops in turn, so consecutive clients cover all loops.
+ */
+@FullTier
+@InVirtualTime
+class OrderBetweenNodesTest extends AlarmScenarios {
+
+  private static final Duration DELAY = Duration.ofSeconds(15);
+  private static final Duration MOMENT = Duration.ofMillis(500);
+  private static final int FIRST = 1;
+  private static final int SECOND = 2;
+
+  /** Runs while a queue is delayed. */
+  @FunctionalInterface
+  private interface Step {
+    void run() throws Exception;
+  }
+
+  private final DelayedQueue link = new DelayedQueue();
+  private final List<Step> steps = new ArrayList<>();
+
+  /** What each observer has received, and what it must have received at the end. */
+  private final Map<String, List<Integer>> received = new TreeMap<>();
+
+  private final Map<String, List<Integer>> expected = new TreeMap<>();
+  private int loops;
+  private Host origin;
+  private Host other;
+
+  @ParameterizedTest
+  @CsvSource({"1,realm", "1,no realm", "3,realm", "3,no realm", "3,0", "3,1", "3,2"})
+  void everyFeatureKeepsItsOrder(int loopCount, String queue) throws Exception {
+    startWith(loopCount);
+    aNewSubscriptionGetsTheCurrentRetainedValue();
+    qos1FollowsAnEarlierQos0();
+    aBacklogFollowsAnEarlierQos0();
+    aWillPrecedesTheNextConnection("moves", other, false);
+    aWillPrecedesTheNextConnection("replaces", origin, false);
+    aWillPrecedesTheNextConnection("returns", origin, true);
+    aDelayedWillPrecedesTheNextConnection();
+    aTestamentFollowsItsSessionsEvents();
+    aRunningTaskKeepsItsRunner();
+    presenceEndsWithTheLatestState();
+    Thread.sleep(MOMENT);
+
+    link.hold(origin, selectionOf(queue));
+    List<Future<?>> running = new ArrayList<>();
+    for (Step step : steps) {
+      running.add(inBackground(step));
+    }
+    Thread.sleep(DELAY);
+    assertThat(link.release()).as("delayed messages").isPositive();
+    for (Future<?> step : running) {
+      step.get();
+    }
+    Thread.sleep(DELAY);
+
+    assertSoftly(
+        all ->
+            expected.forEach(
+                (name, values) -> all.assertThat(received.get(name)).as(name).isEqualTo(values)));
+  }
+
+  private void aNewSubscriptionGetsTheCurrentRetainedValue() throws Exception {
+    for (Device publisher : onEachLoop("setter")) {
+      String topic = topic("retained");
+      publisher.publish(topic, 1, true, FIRST);
+      Device device = new Device(other, topic, observer(topic, SECOND));
+      steps.add(
+          () -> {
+            publisher.publish(topic, 1, true, SECOND);
+            Thread.sleep(MOMENT);
+            device.subscribe(topic);
+          });
+    }
+  }
+
+  private void qos1FollowsAnEarlierQos0() throws Exception {
+    for (Device publisher : onEachLoop("switch")) {
+      String topic = topic("live");
+      new Device(other, topic, observer(topic, FIRST, SECOND)).subscribe(topic);
+      steps.add(
+          () -> {
+            publisher.publish(topic, 0, false, FIRST);
+            publisher.publish(topic, 1, false, SECOND);
+          });
+    }
+  }
+
+  /** The device misses the QoS 0 message, unless that arrives after the device has returned. */
+  private void aBacklogFollowsAnEarlierQos0() throws Exception {
+    for (Device publisher : onEachLoop("timer")) {
+      String topic = topic("backlog");
+      IntConsumer last = lastValue(topic, SECOND);
+      join(other).subscribe(topic.replace('/', '.'), _ -> {}).join();
+      Device sleeper = new Device(other, topic, last);
+      sleeper.subscribe(topic);
+      sleeper.close();
+      steps.add(
+          () -> {
+            publisher.publish(topic, 0, false, FIRST);
+            publisher.publish(topic, 1, false, SECOND);
+            Thread.sleep(MOMENT);
+            new Device(other, topic, last);
+          });
+    }
+  }
+
+  private void aWillPrecedesTheNextConnection(String name, Host next, boolean dropsFirst)
+      throws Exception {
+    for (int i = 0; i < loops; i++) {
+      String topic = topic(name);
+      new Device(other, "w" + topic, observer(topic, FIRST, SECOND)).subscribe(topic);
+      Device.Will will = new Device.Will(topic, FIRST, 0);
+      Device old = new Device(origin.mqttPort(), topic, Application.USER, will, _ -> {});
+      steps.add(
+          () -> {
+            if (dropsFirst) {
+              old.close();
+              Thread.sleep(MOMENT);
+            }
+            new Device(next, topic, _ -> {}).publish(topic, 0, false, SECOND);
+          });
+    }
+  }
+
+  /** A hash of the client id selects the node that publishes the will. It can be repeated. */
+  private void aDelayedWillPrecedesTheNextConnection() throws Exception {
+    for (int i = 0; i < 12; i++) {
+      String topic = topic("delayed");
+      Host next = fleet.hosts.get(i % 2);
+      new Device(other, "w" + topic, lastValue(topic, SECOND)).subscribe(topic);
+      Device.Will will = new Device.Will(topic, FIRST, 1);
+      Device old = new Device(origin.mqttPort(), topic, Application.USER, will, _ -> {});
+      steps.add(
+          () -> {
+            old.close();
+            Thread.sleep(Duration.ofSeconds(5));
+            new Device(next, topic, _ -> {}).publish(topic, 0, false, SECOND);
+          });
+    }
+  }
+
+  private void aTestamentFollowsItsSessionsEvents() {
+    for (int i = 0; i < loops; i++) {
+      String topic = topic("testament").replace('/', '.');
+      subscribe(other, topic, observer(topic, FIRST, SECOND));
+      WampClient testator = testator(topic);
+      steps.add(
+          () -> {
+            testator.publish(PublishRequest.to(topic).withArgs(FIRST).withAcknowledge()).join();
+            testator.close();
+          });
+    }
+  }
+
+  /** Another runner would repeat the attempt. Each node starts a task, and has a worker. */
+  private void aRunningTaskKeepsItsRunner() throws InterruptedException {
+    for (Host host : fleet.hosts) {
+      IntConsumer attempts = observer("task of " + host, FIRST);
+      String job = ItemKind.JOB + "." + host.number();
+      change("policy.load", Map.of("name", "job" + host.number(), "uri", job, "durable", true));
+      WampClient client = join(host);
+      client
+          .register(
+              job,
+              _ -> {
+                attempts.accept(FIRST);
+                Thread.sleep(DELAY.plusSeconds(5));
+                return "done";
+              })
+          .join();
+      client.call("starling.task.start", job).join();
+    }
+  }
+
+  private void presenceEndsWithTheLatestState() {
+    String room = "com.room";
+    IntConsumer last = lastValue(room, SECOND);
+    WampClient member = join(origin);
+    member.presence().join(room, Map.of("n", 0)).join();
+    join(other)
+        .presence()
+        .watch(
+            room,
+            new PresenceListener() {
+              @Override
+              public void updated(PresenceUser user) {
+                last.accept(((Number) user.state().get("n")).intValue());
+              }
+            })
+        .join();
+    steps.add(
+        () -> {
+          member.presence().join(room, Map.of("n", FIRST)).join();
+          Thread.sleep(MOMENT);
+          member.presence().join(room, Map.of("n", SECOND)).join();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aDelayedTestamentSurvivesItsNode(int loopCount) throws Exception {
+    startWith(loopCount);
+    subscribe(other, "com.gone", observer("testament"));
+    WampClient testator = testator("com.gone");
+    Thread.sleep(MOMENT);
+
+    link.hold(origin, selectionOf("realm"));
+    testator.close();
+    Thread.sleep(DELAY);
+    origin.kill();
+    Thread.sleep(DELAY);
+
+    assertThat(received.get("testament")).containsExactly(SECOND);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aRevocationAndARealmsDeletionApplyToDelayedEvents(int loopCount) throws Exception {
+    startWith(loopCount);
+    Map<String, Object> reading = Deployment.grant(Application.USER, "wamp.subscribe");
+    subscribe(other, "com.secret", observer("revoked"));
+    WampClient publisher = join(origin);
+    PublishRequest event = PublishRequest.to("com.secret").withArgs(FIRST).withAcknowledge();
+
+    link.hold(origin, selectionOf("realm"));
+    publisher.publish(event).join();
+    change("grant.revoke", reading);
+    link.release();
+    Thread.sleep(MOMENT);
+
+    change("grant.create", reading);
+    subscribe(other, "com.secret", observer("deleted"));
+    link.hold(origin, selectionOf("realm"));
+    publisher.publish(event).join();
+    fleet.cluster.change("realm.delete", REALM);
+    createRealm();
+    subscribe(other, "com.secret", observer("recreated"));
+    link.release();
+    Thread.sleep(MOMENT);
+
+    assertThat(received).allSatisfy((_, values) -> assertThat(values).isEmpty());
+  }
+
+  @Test
+  void tasksDoNotWaitForTheQueueWithoutARealm() throws Exception {
+    startWith(1);
+    change("policy.load", ItemKind.JOB_POLICY);
+    startWorker();
+    join(origin).call("starling.task.start", ItemKind.JOB).join();
+
+    link.hold(origin, selectionOf("no realm"));
+    Duration start = Simulation.current().elapsed();
+    for (Host host : fleet.hosts) {
+      join(host).call("starling.task.start", ItemKind.JOB).join();
+    }
+
+    assertThat(Simulation.current().elapsed().minus(start)).isLessThan(MOMENT);
+  }
+
+  private void startWith(int loopCount) throws Exception {
+    loops = loopCount;
+    Simulation.current().watchConnections(link);
+    other = start(2, "transport.loops=" + loops);
+    origin = fleet.hosts.getFirst();
+    createRealm();
+    change(
+        "grant.create",
+        Deployment.grant(Application.USER, "starling.presence.join", "starling.presence.watch"));
+    change(
+        "grant.create",
+        Map.of(
+            "roles", List.of(Application.USER),
+            "permissions", List.of("wamp.call"),
+            "uri", "wamp.session.add_testament"));
+  }
+
+  private static DelayedQueue.Selection selectionOf(String queue) {
+    return switch (queue) {
+      case "realm" -> (key, _) -> key == LinkOrder.keyOf(Uri.of(REALM));
+      case "no realm" -> (key, _) -> key == LinkOrder.NO_REALM;
+      default -> (_, connection) -> connection == Integer.parseInt(queue);
+    };
+  }
+
+  private List<Device> onEachLoop(String name) throws Exception {
+    List<Device> devices = new ArrayList<>();
+    for (int i = 0; i < loops; i++) {
+      devices.add(new Device(origin, name + i, _ -> {}));
+    }
+    return devices;
+  }
+
+  private WampClient testator(String topic) {
+    WampClient client = join(origin);
+    client.call("wamp.session.add_testament", topic, List.of(SECOND), Map.of()).join();
+    return client;
+  }
+
+  private void subscribe(Host host, String topic, IntConsumer observer) {
+    join(host)
+        .subscribe(topic, event -> observer.accept(((Number) event.value()).intValue()))
+        .join();
+  }
+
+  private String topic(String name) {
+    return "com/" + name + "/" + received.size();
+  }
+
+  private IntConsumer observer(String name, Integer... values) {
+    expected.put(name, List.of(values));
+    return received.computeIfAbsent(name, _ -> new ArrayList<>())::add;
+  }
+
+  private IntConsumer lastValue(String name, int value) {
+    observer(name, value);
+    return next -> received.put(name, List.of(next));
+  }
+
+  private static Future<?> inBackground(Step step) {
+    Callable<Void> call =
+        () -> {
+          step.run();
+          return null;
+        };
+    FutureTask<Void> task = new FutureTask<>(call);
+    Thread.ofVirtual().start(task);
+    return task;
+  }
+}
