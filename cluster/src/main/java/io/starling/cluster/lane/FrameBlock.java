@@ -23,7 +23,7 @@ final class FrameBlock {
   private static final int OVERHEAD = 512;
 
   final int key;
-  final ByteBuf frames;
+  private ByteBuf frames;
 
   /** The names that its own frames have spelled; null once no frame may join it. */
   private @Nullable SentNames names;
@@ -57,6 +57,22 @@ final class FrameBlock {
     writer.write(message, frames);
     events += message instanceof NodeMessage.Published ? 1 : 0;
     return frames.writerIndex() - start;
+  }
+
+  ByteBuf frames() {
+    return frames;
+  }
+
+  /**
+   * Moves the frames to a buffer that fits, if theirs has much room left. Reducing its capacity
+   * would not return any memory to the allocator.
+   */
+  void trim() {
+    if (frames.writableBytes() > Math.max(OVERHEAD, size() / 16)) {
+      ByteBuf roomy = frames;
+      frames = roomy.alloc().directBuffer(size()).writeBytes(roomy);
+      roomy.release();
+    }
   }
 
   boolean isJoinable() {

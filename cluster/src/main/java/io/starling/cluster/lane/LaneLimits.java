@@ -9,8 +9,11 @@ package io.starling.cluster.lane;
  */
 public record LaneLimits(long queueBytes, LinkMemory sending, LinkMemory receiving) {
 
-  /** Returns the limits of a node with this heap size. */
+  private static final int HEAP_DIVISOR = 3;
+
+  /** Returns the limits of a node with this heap size, which also limits direct memory. */
   public static LaneLimits of(long queueBytes, long heap) {
-    return new LaneLimits(queueBytes, LinkMemory.forHeap(heap), LinkMemory.forHeap(heap));
+    LinkMemory sending = new LinkMemory(heap / HEAP_DIVISOR);
+    return new LaneLimits(queueBytes, sending, sending.opposite());
   }
 }

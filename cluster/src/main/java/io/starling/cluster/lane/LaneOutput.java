@@ -198,7 +198,8 @@ public final class LaneOutput {
       block.uncharge(memory);
     }
     channel.write(
-        deflater == null ? block.frames : deflater.deflate(block.frames, channel.alloc()), written);
+        deflater == null ? block.frames() : deflater.deflate(block.frames(), channel.alloc()),
+        written);
   }
 
   /**

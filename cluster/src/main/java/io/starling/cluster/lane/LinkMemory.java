@@ -3,26 +3,35 @@ package io.starling.cluster.lane;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The direct memory for waiting frames in one direction, over all links of a node. It counts the
- * capacity of their buffers. A queue can take three quarters of what the others leave.
+ * One direction's view of the direct memory for waiting frames, over all links of a node. It counts
+ * the capacity of their buffers. A queue can take three quarters of what the others leave.
+ *
+ * <p>Both directions share one pool, but a quarter of it always remains for each. Otherwise two
+ * nodes with full sending queues could not receive, and so could never empty each other's queues.
  *
  * <p>Threads: safe for all.
  */
 public final class LinkMemory {
 
-  private static final int HEAP_DIVISOR = 6;
   private static final int GUARANTEE_DIVISOR = 256;
 
   private final long size;
-  private final AtomicLong used = new AtomicLong();
+  private final AtomicLong used;
+  private final AtomicLong usedByOpposite;
 
   LinkMemory(long size) {
-    this.size = size;
+    this(size, new AtomicLong(), new AtomicLong());
   }
 
-  /** Returns the memory for a node with this heap size, which also limits direct memory. */
-  public static LinkMemory forHeap(long heap) {
-    return new LinkMemory(heap / HEAP_DIVISOR);
+  private LinkMemory(long size, AtomicLong used, AtomicLong usedByOpposite) {
+    this.size = size;
+    this.used = used;
+    this.usedByOpposite = usedByOpposite;
+  }
+
+  /** Returns the other direction's view of this pool. */
+  LinkMemory opposite() {
+    return new LinkMemory(size, usedByOpposite, used);
   }
 
   /** Charges bytes, or releases them if the number is negative. */
@@ -30,20 +39,25 @@ public final class LinkMemory {
     used.addAndGet(bytes);
   }
 
+  /** Returns the bytes of this direction. */
   long used() {
     return used.get();
   }
 
-  /** Returns whether a queue may grow. Small queues share a reserve of a further quarter. */
-  boolean admits(long queued, long more) {
-    long now = used.get();
-    return queued + more <= (size - now + queued) / 4 * 3
-        || (isSmall(queued + more) && now < size + size / 4);
+  /** Returns what this direction can still take; negative if it has overdrawn the pool. */
+  private long free() {
+    return size - used.get() - Math.min(usedByOpposite.get(), size / 4 * 3);
   }
 
-  /** Like {@link #admits}, for a message that may take all that is left, and a further eighth. */
+  /** Returns whether a queue may grow. Small queues share a reserve of a further quarter. */
+  boolean admits(long queued, long more) {
+    long free = free();
+    return queued + more <= (free + queued) / 4 * 3 || (isSmall(queued + more) && free > -size / 4);
+  }
+
+  /** Like {@link #admits}, for a message that may take all that is left, and half the reserve. */
   boolean admitsToReserve(long queued, long more) {
-    return used.get() + more <= size + size / 8 || admits(queued, more);
+    return more <= free() + size / 8 || admits(queued, more);
   }
 
   boolean isSmall(long queued) {
@@ -51,7 +65,7 @@ public final class LinkMemory {
   }
 
   boolean isFull() {
-    return used.get() > size;
+    return free() < 0;
   }
 
   /** Only messages that cannot be refused get this far. */

@@ -2,6 +2,7 @@ package io.starling.cluster.lane;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.starling.cluster.wire.LaneWriter;
+import io.starling.router.memory.ValueSize;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import java.util.HashMap;
@@ -61,10 +62,15 @@ final class WaitingFrames {
 
   /** Adds a message, whatever the limits. Returns the size of its frame. */
   int add(int key, NodeMessage message) {
-    int expected = message.payload().size() + ENVELOPE;
+    int expected = Math.toIntExact(ValueSize.of(message.payload()) + ENVELOPE);
     FrameBlock last = queues.joinable(key);
-    if (last != null && last.isJoinable() && last.size() + expected <= BLOCK_BYTES) {
-      return added(last, last.append(message, writer));
+    if (last != null && last.isJoinable()) {
+      if (last.size() + expected <= BLOCK_BYTES) {
+        return added(last, last.append(message, writer));
+      }
+      last.seal();
+      last.trim();
+      last.charge(memory);
     }
     FrameBlock block = FrameBlock.independent(key, allocator.directBuffer(expected));
     try {
@@ -73,9 +79,6 @@ final class WaitingFrames {
       if (block.size() == 0) {
         block.release(memory);
       }
-    }
-    if (last != null) {
-      last.seal();
     }
     queues.add(key, block, block.size());
     return added(block, block.size());

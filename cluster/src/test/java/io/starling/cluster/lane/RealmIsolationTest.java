@@ -35,8 +35,7 @@ class RealmIsolationTest {
   private static final int MEMORY = 16 << 20;
   private static final Duration MOMENT = Duration.ofMillis(5);
 
-  private final LaneLimits limits =
-      new LaneLimits(QUEUE, new LinkMemory(MEMORY), new LinkMemory(MEMORY));
+  private final LaneLimits limits = LaneLimits.of(QUEUE, 3L * MEMORY);
   private final LaneEnd a = new LaneEnd(limits, false);
   private final LaneEnd b = new LaneEnd(limits, false);
   private final LaneOutput output = a.lane.output();
@@ -275,7 +274,7 @@ class RealmIsolationTest {
     return LinkOrder.keyOf(realm);
   }
 
-  private static NodeMessage event(Uri realm, int bytes) {
+  static NodeMessage event(Uri realm, int bytes) {
     return new Published(
         realm, 1, Uri.of("com.example.news"), Receivers.ALL, Told.NOTHING, payload(bytes));
   }
@@ -285,7 +284,7 @@ class RealmIsolationTest {
     return new Offered(number, realm, 1, 1, null, Told.NOTHING, false, false, 0, payload(10_000));
   }
 
-  private static NodeMessage result(Uri realm, int bytes) {
+  static NodeMessage result(Uri realm, int bytes) {
     return new Yielded(
         LinkOrder.number(key(realm), 1, 0), YieldOptions.of(false, null), payload(bytes));
   }
