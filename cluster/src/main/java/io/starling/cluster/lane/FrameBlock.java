@@ -30,6 +30,7 @@ final class FrameBlock {
 
   private @Nullable Deque<NodeMessage> unread;
   private int events;
+  private int relayedBytes;
   private long charged;
 
   private FrameBlock(int key, ByteBuf frames, @Nullable SentNames names) {
@@ -56,7 +57,9 @@ final class FrameBlock {
     int start = frames.writerIndex();
     writer.write(message, frames);
     events += message instanceof NodeMessage.Published ? 1 : 0;
-    return frames.writerIndex() - start;
+    int size = frames.writerIndex() - start;
+    relayedBytes += message instanceof NodeMessage.Relayed ? size : 0;
+    return size;
   }
 
   ByteBuf frames() {
@@ -85,6 +88,10 @@ final class FrameBlock {
 
   int size() {
     return frames.writerIndex();
+  }
+
+  int relayedBytes() {
+    return relayedBytes;
   }
 
   /** Returns how many events have not been read. */

@@ -302,12 +302,18 @@ public final class LaneOutput {
   public synchronized boolean hasRoom(int key, long bytes, WhenFull whenFull) {
     boolean isIdle = queues.isEmpty() && !memory.isFull();
     return switch (whenFull) {
-      case WAIT -> isBelowHalf(key) && hasRoom(key, bytes, WhenFull.FAIL_LAST);
+      case WAIT -> isBelowRelayShare(key) && hasRoom(key, bytes, WhenFull.FAIL_LAST);
       case SHED -> hasRoomForAny(bytes) || queues.hasRoom(key, bytes, queueBytes);
       case FAIL_CALL -> isIdle || queues.hasRoom(key, bytes, IN_CALL_FACTOR * queueBytes);
       case FAIL_LAST -> isIdle || memory.admitsToReserve(queues.bytes(key), bytes);
       case PAUSE -> true;
     };
+  }
+
+  /** Counts only relayed bytes, because a realm's events alone can keep its queue full. */
+  private boolean isBelowRelayShare(int key) {
+    long relayed = queues.relayedBytes(key);
+    return relayed <= queueBytes / 2 && queues.hasRoom(key, relayed, IN_CALL_FACTOR * queueBytes);
   }
 
   /** Returns whether a queue could still grow to twice its size. */

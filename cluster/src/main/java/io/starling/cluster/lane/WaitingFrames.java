@@ -29,6 +29,7 @@ final class WaitingFrames {
   private final RealmQueues<FrameBlock> queues;
   private final LaneWriter writer = LaneWriter.ofSingles();
   private final Map<Integer, Long> bytesByKey = new HashMap<>();
+  private final Map<Integer, Long> relayedByKey = new HashMap<>();
   private volatile long bytes;
 
   /**
@@ -54,6 +55,11 @@ final class WaitingFrames {
     return bytesByKey.getOrDefault(key, 0L);
   }
 
+  /** Returns the part of a queue that belongs to relayed sessions. */
+  long relayedBytes(int key) {
+    return relayedByKey.getOrDefault(key, 0L);
+  }
+
   /** Returns whether a queue may grow by some bytes, under its limit and the node's memory. */
   boolean hasRoom(int key, long more, long limit) {
     long queued = bytes(key);
@@ -62,6 +68,12 @@ final class WaitingFrames {
 
   /** Adds a message, whatever the limits. Returns the size of its frame. */
   int add(int key, NodeMessage message) {
+    int size = encode(key, message);
+    adjust(relayedByKey, key, message instanceof NodeMessage.Relayed ? size : 0);
+    return size;
+  }
+
+  private int encode(int key, NodeMessage message) {
     int expected = Math.toIntExact(ValueSize.of(message.payload()) + ENVELOPE);
     FrameBlock last = queues.joinable(key);
     if (last != null && last.isJoinable()) {
@@ -102,7 +114,13 @@ final class WaitingFrames {
   @SuppressWarnings("NonAtomicVolatileUpdate") // The owner guards all writes.
   private void count(int key, long change) {
     bytes += change;
-    bytesByKey.merge(key, change, (before, more) -> before + more == 0 ? null : before + more);
+    adjust(bytesByKey, key, change);
+  }
+
+  private static void adjust(Map<Integer, Long> sums, int key, long change) {
+    if (change != 0) {
+      sums.merge(key, change, (before, more) -> before + more == 0 ? null : before + more);
+    }
   }
 
   /** See {@link RealmQueues#beginTurn}. */
@@ -115,6 +133,7 @@ final class WaitingFrames {
     queues.endTurn(cost, isDone);
     if (isDone) {
       count(block.key, -block.size());
+      adjust(relayedByKey, block.key, -block.relayedBytes());
     }
   }
 
@@ -127,6 +146,7 @@ final class WaitingFrames {
           block.release(memory);
         });
     bytesByKey.clear();
+    relayedByKey.clear();
     bytes = 0;
     return events[0];
   }

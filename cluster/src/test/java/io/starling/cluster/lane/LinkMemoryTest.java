@@ -4,8 +4,12 @@ import static io.starling.cluster.lane.RealmIsolationTest.event;
 import static io.starling.cluster.lane.RealmIsolationTest.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
+import io.starling.router.port.NodeMessage.Relayed;
+import io.starling.router.port.RelayStep;
 import io.starling.router.port.WhenFull;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +55,9 @@ class LinkMemoryTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PAUSE")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"WAIT", "PAUSE"})
   void aSenderThatNeverStopsLeavesTheLinkToOtherRealms(WhenFull whenFull) {
     LaneEnd link = stalledLink();
 
@@ -60,6 +66,23 @@ class LinkMemoryTest {
 
     assertThat(link.wire().isOpen()).isTrue();
     assertThat(takes(link, event(QUIET, 10_000), WhenFull.SHED)).isTrue();
+  }
+
+  @Test
+  void relaysGetHalfOfAQueueWhetherOrNotEventsHaveFilledIt() {
+    long number = LinkOrder.number(LinkOrder.keyOf(BUSY), 1, 0);
+    NodeMessage relayed =
+        new Relayed(number, true, RelayStep.MESSAGE, Payload.of(new byte[1 << 20]));
+    LaneEnd link = stalledLink();
+    fill(link, event(BUSY, 1_000_000), WhenFull.SHED);
+    assertThat(fill(link, relayed, WhenFull.WAIT)).isEqualTo(8);
+
+    link.wire().allow(Long.MAX_VALUE);
+    link.lane.flush();
+    link.wire().allow(0);
+
+    assertThat(fill(link, relayed, WhenFull.WAIT)).isEqualTo(8);
+    assertThat(takes(link, event(BUSY, 1_000_000), WhenFull.SHED)).isTrue();
   }
 
   @Test

@@ -45,6 +45,8 @@ public enum MemoryHolder {
   RESUME_BUFFERS(30),
   /** Messages that wait for the clients of detached sessions. */
   DETACHED_SESSIONS(50),
+  /** Messages of sessions that have resumed on another node, until the link has room for them. */
+  RELAYED_MESSAGES(75),
   /** The deduplication ids ({@code x_id}) of recent publications. */
   DEDUPLICATION_IDS(30),
 

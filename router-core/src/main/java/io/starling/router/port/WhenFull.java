@@ -6,7 +6,7 @@ package io.starling.router.port;
  * counted, except for {@link #WAIT}.
  */
 public enum WhenFull {
-  /** The sender keeps the message, and tries again. It leaves half of the queue to the others. */
+  /** A relay keeps its message, and tries again. All relays together use half of the queue. */
   WAIT(0),
   /** An event is dropped, or a new call is refused, at {@code cluster.link.queue}. */
   SHED(0),

@@ -106,7 +106,7 @@ public final class Connection extends Timer implements Work {
 
   /** Returns whether its client has not logged in yet, or has said GOODBYE. */
   public boolean isJoining() {
-    return phase instanceof Unjoined;
+    return phase.isJoining();
   }
 
   /** Whether this attempt to join is under way. */

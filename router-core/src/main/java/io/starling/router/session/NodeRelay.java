@@ -4,16 +4,15 @@ import io.netty.buffer.Unpooled;
 import io.starling.router.loop.Loop;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.Link;
-import io.starling.router.port.NodeMessage.Relayed;
 import io.starling.router.port.Origin;
 import io.starling.router.port.RelayStep;
 import io.starling.router.port.RemoteNode;
+import io.starling.wamp.message.Abort;
 import io.starling.wamp.message.BadRequest;
 import io.starling.wamp.message.EncodedMessage;
 import io.starling.wamp.message.Hello;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Conformance;
@@ -30,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *   Link <--> Connection, this --- lane --> RelayedLink <--> Connection --> Session
  * </pre>
  *
+ * <p>Until the session's node has sent WELCOME, the client has not logged in: only its HELLO is
+ * relayed, and its connection keeps the limits of that state.
+ *
  * <p>Threads: belongs to the transport's loop.
  */
 final class NodeRelay extends Phase {
@@ -44,7 +46,10 @@ final class NodeRelay extends Phase {
   private final SerializerFormat format;
   private final LocalRealm realm;
   final RemoteNode node;
+  private final RelayOutput output;
   private long unhandled;
+  private boolean isWelcomed;
+  private boolean isPaused;
   private boolean pausedForHome;
   private boolean pausedByHome;
   private boolean isOver;
@@ -60,6 +65,7 @@ final class NodeRelay extends Phase {
     this.format = Objects.requireNonNull(transport.format());
     this.realm = realm;
     this.node = node;
+    this.output = new RelayOutput(relays, node, number, false, this::setReading);
   }
 
   // ------------------------------------------------------------------------- from the client
@@ -74,7 +80,7 @@ final class NodeRelay extends Phase {
         origin.transport(),
         origin.address(),
         origin.secure());
-    receive(hello);
+    forward(hello);
   }
 
   @Override
@@ -83,20 +89,26 @@ final class NodeRelay extends Phase {
   }
 
   @Override
-  void receive(Message message) {
-    byte[] bytes = bytes(encoder.encode(message, format, null));
-    unhandled += bytes.length;
-    if (unhandled > UNHANDLED_MAX && !pausedForHome) {
-      pausedForHome = true;
-      setReading();
-    }
-    tell(RelayStep.MESSAGE, bytes);
+  boolean isJoining() {
+    return !isWelcomed;
   }
 
-  static byte[] bytes(EncodedMessage message) {
-    byte[] bytes = new byte[message.length()];
-    message.writeTo(Unpooled.wrappedBuffer(bytes).clear());
-    return bytes;
+  @Override
+  void receive(Message message) {
+    if (isWelcomed) {
+      forward(message);
+    } else if (message instanceof Abort) {
+      connection.close(CloseCause.PEER_ABORT);
+    } else {
+      connection.violate("expected no message before WELCOME, found " + message.type());
+    }
+  }
+
+  private void forward(Message message) {
+    byte[] bytes = encoder.encode(message, format, null).bytes();
+    unhandled += bytes.length;
+    pausedForHome |= unhandled > UNHANDLED_MAX;
+    tell(RelayStep.MESSAGE, bytes);
   }
 
   @Override
@@ -107,7 +119,9 @@ final class NodeRelay extends Phase {
   @Override
   void violated(ProtocolViolation violation) {
     BadRequest request = violation.request();
-    if (request == null) {
+    if (!isWelcomed) {
+      super.violated(violation);
+    } else if (request == null) {
       tell(RelayStep.VIOLATED, violation.text());
     } else {
       tell(
@@ -121,7 +135,11 @@ final class NodeRelay extends Phase {
 
   @Override
   void refuse(Uri reason, String text) {
-    tell(RelayStep.REFUSED, reason, text);
+    if (isWelcomed) {
+      tell(RelayStep.REFUSED, reason, text);
+    } else {
+      super.refuse(reason, text);
+    }
   }
 
   @Override
@@ -131,24 +149,38 @@ final class NodeRelay extends Phase {
 
   @Override
   void writable() {
-    tell(RelayStep.TAKEN, 0, transport.queuedBytes());
+    output.signal(RelayStep.TAKEN, 0, transport.queuedBytes());
   }
 
   @Override
   void end() {
     isOver = true;
-    tell(RelayStep.LOST);
+    if (!isWelcomed || !output.isWaiting() || !output.send(realmUri(), RelayStep.LOST)) {
+      output.discard();
+      output.signal(RelayStep.LOST);
+    }
     relays.remove(number);
   }
 
+  /** A client that is hung up on resumes again, and repeats what its session has not received. */
   private void tell(RelayStep step, @Nullable Object... arguments) {
-    if (node.isReachable()) {
-      node.sendPaced(loop.index(), new Relayed(number, false, step, Payload.of(arguments)));
+    if (!isOver && !output.send(realmUri(), step, arguments)) {
+      close(CloseCause.HANG_UP);
     }
+    setReading();
+  }
+
+  private Uri realmUri() {
+    return realm.settings().uri();
   }
 
   private void setReading() {
-    if (pausedForHome || pausedByHome) {
+    boolean mustPause = pausedForHome || pausedByHome || output.isWaiting();
+    if (isOver || mustPause == isPaused) {
+      return;
+    }
+    isPaused = mustPause;
+    if (isPaused) {
       loop.outputs().pauseReading(transport);
     } else {
       loop.outputs().resumeReading(transport);
@@ -163,8 +195,9 @@ final class NodeRelay extends Phase {
       case MESSAGE -> {
         byte[] bytes = (byte[]) Objects.requireNonNull(arguments.get(1));
         MessageType type = Objects.requireNonNull(MessageType.of(number(arguments, 0)));
+        isWelcomed |= type == MessageType.WELCOME;
         transport.send(new EncodedMessage(type, format, Unpooled.wrappedBuffer(bytes)), null);
-        tell(RelayStep.TAKEN, bytes.length, transport.queuedBytes());
+        output.signal(RelayStep.TAKEN, bytes.length, transport.queuedBytes());
       }
       case TAKEN -> {
         unhandled -= number(arguments, 0);
@@ -190,6 +223,7 @@ final class NodeRelay extends Phase {
   void close(CloseCause cause) {
     if (!isOver) {
       isOver = true;
+      output.discard();
       loop.outputs().close(transport, cause);
     }
   }

@@ -8,6 +8,7 @@ import io.starling.router.port.NodeMessage.Relayed;
 import io.starling.router.port.RelayStep;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +24,12 @@ public final class NodeRelays {
 
   private record Transport(RemoteNode node, long number) {}
 
+  private record Queue(RemoteNode node, Uri realm) {}
+
   private final Sessions sessions;
   private final LongMap<NodeRelay> away = new LongMap<>();
   private final Map<Transport, RelayedLink> here = new HashMap<>();
+  private final Map<Queue, RelayBacklog> backlogs = new HashMap<>();
   private final LinkNumbers numbers = new LinkNumbers(number -> away.get(number) != null);
 
   NodeRelays(Sessions sessions) {
@@ -39,7 +43,7 @@ public final class NodeRelays {
 
   /** Makes the relay of a transport to the node of its session. */
   NodeRelay to(RemoteNode node, Connection connection, LocalRealm realm) {
-    long number = numbers.next(realm.clusterName(), sessions.loop().index());
+    long number = numbers.next(realm.clusterName(), loopIndex());
     NodeRelay relay = new NodeRelay(this, number, connection, realm, node);
     away.put(number, relay);
     return relay;
@@ -47,6 +51,21 @@ public final class NodeRelays {
 
   void remove(long number) {
     away.remove(number);
+  }
+
+  int loopIndex() {
+    return sessions.loop().index();
+  }
+
+  boolean hasBacklog(RemoteNode node, Uri realm) {
+    return !backlogs.isEmpty() && backlogs.containsKey(new Queue(node, realm));
+  }
+
+  /** Returns the backlog of a realm's queue, and starts one if there is none. */
+  RelayBacklog backlog(RemoteNode node, Uri realm) {
+    return backlogs.computeIfAbsent(
+        new Queue(node, realm),
+        queue -> new RelayBacklog(sessions.loop(), realm, () -> backlogs.remove(queue)));
   }
 
   /**
@@ -81,7 +100,7 @@ public final class NodeRelays {
 
   private void hangUp(RemoteNode node, long relay) {
     Payload cause = Payload.of(CloseCause.HANG_UP.name());
-    node.sendPaced(sessions.loop().index(), new Relayed(relay, true, RelayStep.LOST, cause));
+    node.sendPaced(loopIndex(), new Relayed(relay, true, RelayStep.LOST, cause));
   }
 
   private static void attempt(Runnable work, Runnable otherwise) {

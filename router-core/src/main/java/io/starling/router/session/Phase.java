@@ -34,6 +34,11 @@ abstract class Phase {
     return false;
   }
 
+  /** See {@link Connection#isJoining}. */
+  boolean isJoining() {
+    return false;
+  }
+
   boolean isIn(LocalRealm realm) {
     Session present = session();
     return present != null && present.isIn(realm);

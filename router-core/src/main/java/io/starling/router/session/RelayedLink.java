@@ -4,7 +4,6 @@ import io.netty.buffer.Unpooled;
 import io.starling.router.loop.Loop;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.Link;
-import io.starling.router.port.NodeMessage.Relayed;
 import io.starling.router.port.Origin;
 import io.starling.router.port.RelayStep;
 import io.starling.router.port.RemoteNode;
@@ -14,7 +13,6 @@ import io.starling.wamp.message.BadRequest;
 import io.starling.wamp.message.EncodedMessage;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Serializer;
@@ -28,20 +26,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A transport of another node, to which a client has come back whose session lives here: see {@link
- * NodeRelay}. What is on its way to the client counts as queued.
+ * NodeRelay}. What is on its way to the client counts as queued. So does its realm's {@link
+ * RelayBacklog}, while it has messages there.
  *
  * <p>Threads: belongs to the loop to which the other node's messages come.
  */
 final class RelayedLink implements Link {
 
-  private final RemoteNode node;
-  private final long number;
+  private final RelayOutput output;
   private final Loop loop;
   private final Sessions sessions;
   private final SerializerFormat format;
   private final Serializer serializer;
   private final int messageSizeMax;
   private final Connection connection;
+
+  /** Null before the login. */
+  private @Nullable Uri realm;
+
   private long unsent;
   private long queuedThere;
   private boolean closed;
@@ -52,8 +54,7 @@ final class RelayedLink implements Link {
    * @param opened what the other node has told of the transport
    */
   RelayedLink(RemoteNode node, long number, Sessions sessions, List<@Nullable Object> opened) {
-    this.node = node;
-    this.number = number;
+    this.output = new RelayOutput(sessions.relays(), node, number, true, () -> {});
     this.loop = sessions.loop();
     this.sessions = sessions;
     this.format =
@@ -86,7 +87,7 @@ final class RelayedLink implements Link {
       case MESSAGE -> {
         byte[] bytes = (byte[]) Objects.requireNonNull(arguments.getFirst());
         receive(bytes);
-        tell(RelayStep.TAKEN, bytes.length);
+        output.signal(RelayStep.TAKEN, bytes.length);
       }
       case TAKEN -> {
         unsent -= number(arguments.get(0));
@@ -132,14 +133,18 @@ final class RelayedLink implements Link {
   /** The transport is gone, or its node. */
   void lose() {
     closed = true;
+    output.discard();
     sessions.disconnect(connection);
   }
 
   // -------------------------------------------------------------------------- to the client
 
+  /** A client that is hung up on resumes again, and so learns whether it has missed a message. */
   private void tell(RelayStep step, @Nullable Object... arguments) {
-    if (node.isReachable()) {
-      node.sendPaced(loop.index(), new Relayed(number, true, step, Payload.of(arguments)));
+    if (!output.send(realm, step, arguments)) {
+      closed = true;
+      output.discard();
+      output.signal(RelayStep.LOST, CloseCause.HANG_UP.name());
     }
   }
 
@@ -157,9 +162,13 @@ final class RelayedLink implements Link {
     if (encoded.length() > messageSizeMax) {
       return SendResult.TOO_LONG;
     }
+    Session session = connection.session();
+    if (session != null) {
+      realm = session.realm().settings().uri();
+    }
     unsent += encoded.length();
-    tell(RelayStep.MESSAGE, message.type().code(), NodeRelay.bytes(encoded));
-    return SendResult.SENT;
+    tell(RelayStep.MESSAGE, message.type().code(), encoded.bytes());
+    return closed ? SendResult.CLOSED : SendResult.SENT;
   }
 
   @Override
@@ -172,19 +181,21 @@ final class RelayedLink implements Link {
     return messageSizeMax;
   }
 
+  /** Other sessions' messages can make this one a slow receiver, but not exceed its hard limit. */
   @Override
   public long queuedBytes() {
-    return unsent + queuedThere;
+    long sharedMax = Math.min(loop.limits().outboundSoft() + 1, loop.limits().outboundHard());
+    return Math.max(unsent + queuedThere, Math.min(output.realmBacklog(), sharedMax));
   }
 
   @Override
   public void pauseReading() {
-    tell(RelayStep.PAUSED);
+    output.signal(RelayStep.PAUSED);
   }
 
   @Override
   public void resumeReading() {
-    tell(RelayStep.READING);
+    output.signal(RelayStep.READING);
   }
 
   @Override

@@ -25,4 +25,9 @@ abstract class Unjoined extends Phase {
       connection.close(CloseCause.HANG_UP);
     }
   }
+
+  @Override
+  final boolean isJoining() {
+    return true;
+  }
 }

@@ -1,6 +1,7 @@
 package io.starling.router.simulation;
 
 import io.starling.router.RouterLoop;
+import io.starling.router.memory.ValueSize;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
@@ -176,7 +177,7 @@ final class SimulatedLink implements RemoteNode {
 
   @Override
   public boolean send(int loop, NodeMessage message, WhenFull whenFull) {
-    if (!hasRoom(laneOf(loop), message.payload().size(), whenFull)) {
+    if (!hasRoom(laneOf(loop), ValueSize.of(message.payload()), whenFull)) {
       return false;
     }
     if (cut || ended) {

@@ -41,6 +41,11 @@ public final class EncodedMessage implements Message {
     return bytes.length;
   }
 
+  /** Returns the bytes without copying them; the caller must not change them. */
+  public byte[] bytes() {
+    return bytes;
+  }
+
   /** Appends the message to a buffer. */
   public void writeTo(ByteBuf out) {
     out.writeBytes(bytes);
