@@ -106,9 +106,11 @@ final class OutputBatch {
     link.channel.write(Unpooled.EMPTY_BUFFER).addListener(_ -> action.run());
   }
 
+  /** A buffer that has grown for a large message can be twice as large as its content. */
   private void countInBurst(ByteBuf buffer) {
-    link.loop.slowReceivers().burst.copied(buffer.writerIndex() - counted);
-    counted = buffer.writerIndex();
+    int size = buffer.capacity() > 2 * CAPACITY_MAX ? buffer.capacity() : buffer.writerIndex();
+    link.loop.slowReceivers().burst.copied(size - counted);
+    counted = size;
   }
 
   private void noteQueued() {

@@ -1,8 +1,12 @@
 package io.starling.transport.link;
 
+import io.starling.router.memory.ValueSize;
 import io.starling.transport.link.SlowReceivers.Receiver;
+import io.starling.wamp.message.Abort;
+import io.starling.wamp.message.EncodedMessage;
+import io.starling.wamp.message.Goodbye;
 import io.starling.wamp.message.Message;
-import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Welcome;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,8 +14,8 @@ import java.util.concurrent.Executor;
 
 /**
  * Bounds what a loop encodes between two flushes. {@link SlowReceivers} acts only after a flush,
- * which is too late if a single event is copied for very many subscriptions. Near the end of the
- * direct memory, a subscriber that needs another large copy is closed as too slow.
+ * which is too late if a single message is copied for very many receivers. Near the end of the
+ * direct memory, a client that needs another large copy is closed as too slow.
  *
  * <p>Threads: confined to its loop.
  */
@@ -20,7 +24,7 @@ final class OutputBurst {
   /** Other loops learn of a burst in steps of this size. */
   private static final int STEP = 1 << 20;
 
-  /** Any client can have this much, so a burst spares the subscribers of small events. */
+  /** Any client can have this much, so a burst spares the receivers of small messages. */
   private static final int SMALL = 8 << 10;
 
   private final Executor afterFlush;
@@ -57,12 +61,20 @@ final class OutputBurst {
     if (reported == 0) {
       return true;
     }
-    if (message.type() == MessageType.EVENT
-        && budget.isBurstTooLarge(reported)
-        && WampFrames.payloadSize(message) + receiver.queuedBytes() > SMALL) {
+    if (budget.isBurstTooLarge(reported) && sizeOf(message) + receiver.queuedBytes() > SMALL) {
       refused.add(receiver);
     }
     return refused.isEmpty() || !refused.contains(receiver);
+  }
+
+  private static long sizeOf(Message message) {
+    return switch (message) {
+      case EncodedMessage encoded -> encoded.length();
+      case Goodbye goodbye -> ValueSize.of(goodbye.details());
+      case Abort abort -> ValueSize.of(abort.details()) + ValueSize.of(abort.payload());
+      case Welcome welcome -> ValueSize.of(welcome.details());
+      default -> ValueSize.of(message.payload());
+    };
   }
 
   private void end() {

@@ -310,6 +310,7 @@ public final class StreamLink extends ReadingLink {
     if (shared == null) {
       shared = loop.allocator().directBuffer(length).writeBytes(bytes, offset, length);
       frames.put(SharedKinds.STREAM_PAYLOAD, shared);
+      loop.slowReceivers().burst.copied(length);
     }
     output.add(null, shared.retainedDuplicate());
     isPacketUnfinished = false;

@@ -51,12 +51,12 @@ final class WampFrames {
     try {
       end = link.encode(writer, message, out, hint, Deflate.Effort.LOW);
     } catch (UnrepresentableException unrepresentable) {
-      out.writerIndex(start);
+      rollBack(out, start);
       return SendResult.UNREPRESENTABLE;
     }
     int size = out.writerIndex() - start + length(end);
     if (size - link.overhead(size) > link.peerMax()) {
-      out.writerIndex(start);
+      rollBack(out, start);
       if (end != null) {
         end.release();
       }
@@ -69,6 +69,14 @@ final class WampFrames {
       link.output.add(null, end);
     }
     return SendResult.SENT;
+  }
+
+  /** The burst does not count a refused message, so its room must not wait for the flush. */
+  private static void rollBack(ByteBuf out, int start) {
+    out.writerIndex(start);
+    if (out.writableBytes() > SPARED) {
+      out.capacity(start);
+    }
   }
 
   /**

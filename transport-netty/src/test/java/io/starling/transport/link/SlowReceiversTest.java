@@ -4,11 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.starling.transport.limits.SendLimits;
+import io.starling.wamp.message.Abort;
+import io.starling.wamp.message.Error;
+import io.starling.wamp.message.ErrorDetails;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.EventDetails;
+import io.starling.wamp.message.Goodbye;
+import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Result;
+import io.starling.wamp.message.ResultDetails;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.ValueCodec;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -136,5 +144,21 @@ class SlowReceiversTest {
     assertThat(ended).containsExactly(late);
     loop.burst.copied(ROOM);
     assertThat(loop.burst.admits(modest, large)).isTrue();
+  }
+
+  @Test
+  void aBurstRefusesLargeMessagesOfEveryType() {
+    String text = "x".repeat(10_000);
+    Uri reason = Uri.of("com.example.reason");
+    loop.burst.copied(3 * ROOM);
+
+    assertThat(
+            List.of(
+                new Goodbye(Map.of("message", text), reason),
+                new Abort(Map.of("message", text), reason, Payload.EMPTY),
+                new Error(MessageType.CALL, 1, ErrorDetails.DEFAULT, reason, Payload.of(text)),
+                new Result(1, ResultDetails.DEFAULT, Payload.of(text))))
+        .noneMatch(message -> loop.burst.admits(new Client(loop, 1), message));
+    assertThat(loop.burst.admits(new Client(loop, 1), new Goodbye(Map.of(), reason))).isTrue();
   }
 }
