@@ -21,6 +21,7 @@ import io.starling.cluster.wire.WireViolation;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import io.starling.transport.IoBackend;
 import io.starling.transport.link.Flushable;
 import io.starling.transport.link.NettyLoop;
@@ -47,8 +48,8 @@ import org.slf4j.LoggerFactory;
  * <p>The other node has acknowledged many of the events that it sends, so a closing lane delivers
  * all of them, including those in its socket. If that takes long, its link ends without it.
  *
- * <p>Threads: confined to its loop, but for {@link #output}, {@link #keepsUp} and {@link
- * #flushFrom}.
+ * <p>Threads: confined to its loop, but for {@link #output}, {@link #offer}, {@link #keepsUp} and
+ * {@link #flushFrom}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
 @ChannelHandler.Sharable // Of its own channels.
@@ -341,6 +342,18 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
 
   public LaneOutput output() {
     return output;
+  }
+
+  /** Like {@link LaneOutput#offer}. A failed allocation counts as a full queue, if it may. */
+  public int offer(NodeMessage message, WhenFull whenFull) {
+    try {
+      return output.offer(message, whenFull);
+    } catch (OutOfMemoryError failure) {
+      if (whenFull == WhenFull.PAUSE) {
+        failed(failure); // The other node would wait for the message forever.
+      }
+      return LaneOutput.REFUSED;
+    }
   }
 
   /** Returns whether a realm's queues at both ends have ample room. */

@@ -94,7 +94,7 @@ public final class LaneOutput {
   }
 
   /** Like {@link #append}, but returns {@link #REFUSED} if the message's queue is full. */
-  public synchronized int offer(NodeMessage message, WhenFull whenFull) {
+  synchronized int offer(NodeMessage message, WhenFull whenFull) {
     Payload payload = message.payload();
     boolean fits =
         hasRoomForAny(payload.size())
@@ -110,10 +110,12 @@ public final class LaneOutput {
    *     end of the round, since there is much
    */
   synchronized int append(NodeMessage message) {
+    int size = released ? 0 : encode(message);
     unsentEvents += message instanceof NodeMessage.Published ? 1 : 0;
-    if (released) {
-      return 0;
-    }
+    return size;
+  }
+
+  private int encode(NodeMessage message) {
     if (isCongested()) {
       beginQueueing();
       return queues.add(LinkOrder.keyOf(message), message);

@@ -223,7 +223,7 @@ final class LinkedNode implements RemoteNode {
     }
 
     boolean send(NodeMessage message, WhenFull whenFull) {
-      int bytes = lane.output().offer(message, whenFull);
+      int bytes = lane.offer(message, whenFull);
       if (bytes == LaneOutput.REFUSED) {
         counts.add(number, ClusterCounter.DROPPED, whenFull == WhenFull.WAIT ? 0 : 1);
         return false;

@@ -4,6 +4,8 @@ import static io.starling.cluster.lane.RealmIsolationTest.event;
 import static io.starling.cluster.lane.RealmIsolationTest.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Relayed;
@@ -105,6 +107,27 @@ class LinkMemoryTest {
     assertThat(fill(stalledLink(), result(BUSY, 1_000_000), WhenFull.FAIL_CALL)).isBetween(7, 10);
   }
 
+  @Test
+  void aFailedAllocationClosesTheLinkOnlyIfTheMessageCannotBeRefused() {
+    LaneEnd link = end(limits);
+    link.wire()
+        .config()
+        .setAllocator(
+            new PooledByteBufAllocator() {
+              @Override
+              public ByteBuf directBuffer(int capacity) {
+                throw new OutOfMemoryError("no direct memory");
+              }
+            });
+
+    assertThat(takes(link, event(BUSY, 1_000), WhenFull.SHED)).isFalse();
+    assertThat(link.lane.output().unsentEvents()).isZero();
+    assertThat(link.wire().isOpen()).isTrue();
+
+    takes(link, result(BUSY, 10), WhenFull.PAUSE);
+    assertThat(link.wire().isOpen()).isFalse();
+  }
+
   private LaneEnd end(LaneLimits ofNode) {
     ends.add(new LaneEnd(ofNode, false));
     return ends.getLast();
@@ -141,6 +164,6 @@ class LinkMemoryTest {
   }
 
   private static boolean takes(LaneEnd link, NodeMessage message, WhenFull whenFull) {
-    return link.lane.output().offer(message, whenFull) != LaneOutput.REFUSED;
+    return link.lane.offer(message, whenFull) != LaneOutput.REFUSED;
   }
 }
