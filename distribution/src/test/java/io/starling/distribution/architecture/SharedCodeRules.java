@@ -58,7 +58,7 @@ abstract class SharedCodeRules {
           entry("postgres.Relay", "shows every failure in the outbox's status, and reconnects"),
           entry("telemetry.library.Outbox", "its loop only hands batches to other threads"),
           entry("kafka.link.ConsumerThread", "reports every failure, and restarts its consumer"),
-          entry("node.Shutdown", "runs once"),
+          entry("node.cluster.DataHandOver", "runs once"),
           entry("node.storage.LossReports", "waits once"),
           entry("node.host.ReloadSocket", "waits for connections"));
 

@@ -61,6 +61,16 @@ class ReplacementTest {
   }
 
   @Test
+  void aStalledHandOverEndsAndKeepsNoOtherNodeUnready() {
+    Sweeps.run(StalledHandOver.class, folder, "full peer");
+  }
+
+  @Test
+  void noSignalReleasesTheDiskOfANodeThatGaveUpWithTheOnlyCopy() {
+    Sweeps.run(StalledHandOver.class, folder, "only copy");
+  }
+
+  @Test
   void nodesThatLeaveAtOnceLoseNothing() {
     Sweeps.run(SimultaneousStops.class, folder, "ALL_BUT_ONE_LEAVE");
   }

@@ -4,22 +4,17 @@ import io.starling.cluster.ClusterNode;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.node.admin.ClientMover;
 import io.starling.node.admin.NodeParts;
+import io.starling.node.cluster.DataHandOver;
 import io.starling.node.cluster.DataMonitor;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.LimitSettings;
 import io.starling.node.host.CloseStack;
 import io.starling.node.listeners.OpenListeners;
-import io.starling.node.storage.LocalData;
 import io.starling.router.session.DrainScope;
 import io.starling.transport.NettyTransport;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
   private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
-  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final NodeParts node;
   private final CloseStack stack;
@@ -132,51 +126,10 @@ final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
   @Override
   public void handOverData() {
     ClusterNode cluster = node.cluster().node();
-    if (cluster == null || !handsOverData) {
-      return;
+    if (cluster != null && handsOverData) {
+      new DataHandOver(cluster, node.cluster().survey(), node.storage().data())
+          .run(node.storage().configuration().node().handOverOnStop());
     }
-    Duration limit = node.storage().configuration().node().handOverOnStop();
-    long deadline = System.nanoTime() + limit.toNanos();
-    List<String> problems =
-        CompletableFuture.supplyAsync(
-                () -> handOverUntil(deadline, cluster), Thread::startVirtualThread)
-            .completeOnTimeout(
-                List.of("node.hand-over-on-stop has expired"),
-                limit.toMillis(),
-                TimeUnit.MILLISECONDS)
-            .join();
-    if (problems.isEmpty()) {
-      node.cluster().survey().members().finishHandOver();
-      cluster.awaitHolders();
-      LOG.atInfo().log("the node has handed its data over");
-    } else {
-      LOG.atWarn()
-          .addKeyValue("reason", String.join("; ", problems))
-          .log("not all data was copied to other nodes; keep this node's disk");
-    }
-  }
-
-  /**
-   * Retries, because nodes that stop at the same time refuse each other's data. A node that has
-   * failed accepts their replicas again, or each of two nodes could block one of the other's
-   * folders. It refuses nothing until a trial round has succeeded, so it cannot disturb the node
-   * that is ahead. The first attempt has no trial round, so that a broken folder holds back no
-   * other.
-   */
-  private List<String> handOverUntil(long deadline, ClusterNode cluster) {
-    LocalData data = node.storage().data();
-    List<String> problems = data.handOverConcurrently();
-    while (!problems.isEmpty()
-        && deadline - System.nanoTime() >= RETRY_NANOS
-        && cluster.members().stream().anyMatch(it -> it.up() && !it.self())) {
-      data.suspendHandOver();
-      LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(RETRY_NANOS));
-      problems = data.prepareHandOver(_ -> {});
-      if (problems.isEmpty()) {
-        problems = data.handOverConcurrently();
-      }
-    }
-    return problems;
   }
 
   @Override

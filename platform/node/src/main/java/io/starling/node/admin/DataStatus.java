@@ -62,7 +62,7 @@ record DataStatus(String node, Supplier<Set<String>> members, DataSurvey data) {
         risks.add(
             "the cluster has not yet checked its replicas without "
                 + failed
-                + (DataSurvey.STOPPING.equals(report.unknown().get(failed))
+                + (DataSurvey.isStopping(report, failed)
                     ? ", which is stopping"
                     : ", which does not answer"));
       }

@@ -198,11 +198,19 @@ public final class DataMonitor {
         .isPresent();
   }
 
+  /**
+   * Returns the report by which this node becomes ready. Only a node with a new disk waits for the
+   * outcome of a hand-over, because its readiness lets an operator discard the old disk.
+   */
+  private DataReport awaited() {
+    return disk.isNew() || isReady ? latest : DataSurvey.withoutHandOvers(latest);
+  }
+
   private void check(View now) {
-    boolean mayRepair = now.allowsRepair || (!isReady && wait.needsRepair(latest));
+    boolean mayRepair = now.allowsRepair || (!isReady && wait.needsRepair(awaited()));
     boolean isShort =
         !latest.underReplicated().isEmpty()
-            && (disk.isNew() || latest.unknown().isEmpty() || !now.missing.isEmpty());
+            && (disk.isNew() || awaited().unknown().isEmpty() || !now.missing.isEmpty());
     latest = survey.report(mayRepair && isShort);
     view = now;
     checkedNanos = System.nanoTime();
@@ -210,7 +218,11 @@ public final class DataMonitor {
     if ((mayRepair || latest.hasPartialReplicas()) && members.markRebuilt(now.missing, latest)) {
       cluster.awaitHolders();
     }
-    if (!isReady && hasJoined && wait.isOver(latest, mayRepair, checkedNanos)) {
+    List<String> keptDisks = disk.isNew() ? members.downWithOnlyCopy() : List.of();
+    if (!isReady
+        && hasJoined
+        && keptDisks.isEmpty()
+        && wait.isOver(awaited(), mayRepair, checkedNanos)) {
       disk.markFilled();
       isReady = true;
     } else if (!isReady && hasJoined && checkedNanos - loggedNanos >= LOG_INTERVAL.toNanos()) {
@@ -220,6 +232,7 @@ public final class DataMonitor {
               "items", latest.underReplicated().stream().mapToLong(DataReport.Risk::items).sum())
           .addKeyValue("unknown", latest.unknown())
           .addKeyValue("down", latest.missing())
+          .addKeyValue("only_copy_on", keptDisks)
           .log("this node is not ready until the cluster's data has all its replicas");
     }
   }

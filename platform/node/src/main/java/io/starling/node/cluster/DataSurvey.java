@@ -3,6 +3,7 @@ package io.starling.node.cluster;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.data.Absence;
 import io.starling.kit.data.DataReport;
+import io.starling.kit.data.DataReport.Risk;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.Inventory;
 import io.starling.kit.report.NodeAnswers;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +23,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the holdings of all nodes, and remembers them for the time when a node is down.
@@ -29,11 +32,14 @@ import java.util.stream.Collectors;
  */
 public final class DataSurvey {
 
-  /** Why the holdings of a stopping node are unknown. */
-  public static final String STOPPING = "it is stopping";
+  /** Why the holdings of a stopping node are unknown, before and after its clients have left. */
+  private static final String STOPPING = "it is stopping";
+
+  private static final String HANDING_OVER = "it is stopping, and hands its data over";
 
   private static final String HOLDINGS = "data.holdings";
   private static final String REPAIR = "repair";
+  private static final String EVEN_IF_STOPPING = "even_if_stopping";
 
   /** The time that new items get to reach their replicas. */
   private static final Duration SETTLING = Duration.ofMillis(200);
@@ -46,8 +52,9 @@ public final class DataSurvey {
 
   private final NodeReports reports;
   private final DownMembers members;
+  private final LocalData local;
 
-  private volatile boolean isStopping;
+  private volatile @Nullable String stopping;
 
   // Guarded by this.
   private final Map<UUID, List<Holding>> lastSeen = new HashMap<>();
@@ -58,19 +65,21 @@ public final class DataSurvey {
   DataSurvey(NodeReports reports, DownMembers members, LocalData local, BooleanSupplier hasRoom) {
     this.reports = reports;
     this.members = members;
-    reports.addQuery(HOLDINGS, query -> answer(query, local, hasRoom));
+    this.local = local;
+    reports.addQuery(HOLDINGS, query -> answer(query, hasRoom));
   }
 
   /** Returns this node's holdings, or the reason why they are unknown. */
-  private Object answer(Map<?, ?> query, LocalData local, BooleanSupplier hasRoom) {
+  private Object answer(Map<?, ?> query, BooleanSupplier hasRoom) {
     if (!local.isStarted()) {
       return "it is starting";
     }
     if (Boolean.TRUE.equals(query.get(REPAIR))) {
       local.repair();
     }
-    if (isStopping) {
-      return STOPPING;
+    String reason = stopping;
+    if (reason != null && !Boolean.TRUE.equals(query.get(EVEN_IF_STOPPING))) {
+      return reason;
     }
     try {
       boolean isFree = hasRoom.getAsBoolean();
@@ -83,10 +92,63 @@ public final class DataSurvey {
   /**
    * Withholds this node's holdings from all reports, because its disk may be gone after its exit.
    * Other nodes can still copy from it. A copy does not make it dispensable, because its waiting
-   * clients keep adding items, so nodes that wait for replicas also wait for its exit.
+   * clients keep adding items, so nodes that wait for replicas also wait for those clients.
    */
   public void announceStop() {
-    isStopping = true;
+    stopping = STOPPING;
+  }
+
+  /** Like {@link #announceStop}, when no client is left to add items. */
+  void announceHandOver() {
+    stopping = HANDING_OVER;
+  }
+
+  /** Returns whether a report lacks a node because that node is stopping. */
+  public static boolean isStopping(DataReport report, String node) {
+    return report.unknown().getOrDefault(node, "").startsWith(STOPPING);
+  }
+
+  /** Returns the report as if the nodes that only hand their data over had exited. */
+  static DataReport withoutHandOvers(DataReport report) {
+    Map<String, String> unknown = new TreeMap<>(report.unknown());
+    unknown.values().removeIf(HANDING_OVER::equals);
+    return new DataReport(report.subjects(), report.answered(), unknown, report.missing());
+  }
+
+  /**
+   * Measures what this stopping node has yet to copy. An item counts twice while no other node has
+   * it, and once while too few have. Other stopping nodes count as holders. It blocks.
+   */
+  List<Risk> replicasToHandOver() {
+    Map<String, List<Holding>> all = ask(Map.of(EVEN_IF_STOPPING, true)).holdings;
+    Map<Subject, Long> replicas = new LinkedHashMap<>();
+    countsOf(all).lostWithout(ownName()).forEach(it -> replicas.put(it.subject(), 2 * it.items()));
+    all.remove(ownName());
+    countsOf(all)
+        .underReplicated()
+        .forEach(it -> replicas.merge(it.subject(), it.items(), Long::sum));
+    return replicas.entrySet().stream().map(it -> new Risk(it.getKey(), it.getValue())).toList();
+  }
+
+  /** Returns whether this stopping node may store an item that no staying node does. It blocks. */
+  boolean mayHoldOnlyCopy() {
+    try {
+      Map<String, List<Holding>> all = holdings();
+      all.put(ownName(), local.holdings());
+      return !countsOf(all).lostWithout(ownName()).isEmpty();
+    } catch (IOException | IllegalStateException _) {
+      return true;
+    }
+  }
+
+  private static DataReport countsOf(Map<String, List<Holding>> holdings) {
+    Inventory inventory = new Inventory(holdings);
+    List<DataReport.Row> rows = inventory.rows(inventory, _ -> new Absence(0, 0, 0, false));
+    return new DataReport(rows, holdings.keySet(), Map.of(), List.of());
+  }
+
+  private String ownName() {
+    return members.all().getFirst().name();
   }
 
   public DownMembers members() {
@@ -122,7 +184,11 @@ public final class DataSurvey {
   }
 
   private Round ask(boolean repairs) {
-    NodeAnswers answers = reports.ask(HOLDINGS, Map.of(REPAIR, repairs));
+    return ask(Map.of(REPAIR, repairs));
+  }
+
+  private Round ask(Map<String, Object> query) {
+    NodeAnswers answers = reports.ask(HOLDINGS, query);
     List<ClusterMember> all = members.all();
     Map<String, List<Holding>> holdings = new TreeMap<>();
     Map<String, String> unknown = new TreeMap<>();

@@ -60,6 +60,7 @@ public final class DownMembers {
   private final ConfirmedMembers covered;
   private final ConfirmedMembers handingOver;
   private final ConfirmedMembers handedOver;
+  private final ConfirmedMembers gaveUp;
   private final ConfirmedMembers lastHolders;
   private final ConfirmedMembers outlived;
   private final UnseenHistories unseen;
@@ -89,6 +90,8 @@ public final class DownMembers {
     handingOver.open();
     this.handedOver = new ConfirmedMembers(store, masterRealm, "handed_over_member");
     handedOver.open();
+    this.gaveUp = new ConfirmedMembers(store, masterRealm, "gave_up_member");
+    gaveUp.open();
     this.lastHolders = new ConfirmedMembers(store, masterRealm, "last_holder");
     lastHolders.open();
     this.outlived = new ConfirmedMembers(store, masterRealm, "outlived_member");
@@ -189,11 +192,28 @@ public final class DownMembers {
   /**
    * Ends a successful hand-over. If no member is missing, the cluster needs nothing from this node.
    */
-  public void finishHandOver() {
+  void finishHandOver() {
     if (missing().isEmpty() && all().stream().anyMatch(it -> it.up() && !it.self())) {
       change(self(), handedOver::add);
     }
     change(self(), handingOver::remove);
+  }
+
+  /** Ends a failed hand-over after which some items may be only on this node's disk. */
+  void giveUpWithOnlyCopy() {
+    change(self(), gaveUp::add);
+  }
+
+  /** Returns the members that are down after {@link #giveUpWithOnlyCopy}. */
+  List<String> downWithOnlyCopy() {
+    return all().stream()
+        .filter(it -> !it.up() && hasGivenUp(it))
+        .map(ClusterMember::name)
+        .toList();
+  }
+
+  private boolean hasGivenUp(ClusterMember member) {
+    return gaveUp.contains(member.id().toString());
   }
 
   private List<ClusterMember> self() {
@@ -234,6 +254,7 @@ public final class DownMembers {
     change(
         self.stream().filter(it -> hasUnfinishedHandOver(it) && !isStopping).toList(),
         handingOver::remove);
+    change(self.stream().filter(it -> hasGivenUp(it) && !isStopping).toList(), gaveUp::remove);
     change(
         all.stream().filter(it -> it.up() && lastHolders.contains(it.id().toString())).toList(),
         lastHolders::remove);
