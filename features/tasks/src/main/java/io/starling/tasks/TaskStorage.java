@@ -269,7 +269,9 @@ final class TaskStorage implements StoredData {
   private void everySecond(NodeView started) {
     started.peers().expire();
     host.tick(logs());
-    started.setFreeSpace(Files.exists(folder) ? folder.toFile().getUsableSpace() : Long.MAX_VALUE);
+    Path measured = Files.exists(folder) ? folder : folder.resolveSibling("");
+    started.setFreeSpace(
+        Files.exists(measured) ? measured.toFile().getUsableSpace() : Long.MAX_VALUE);
   }
 
   private List<ReplicatedLog<?>> logs() {

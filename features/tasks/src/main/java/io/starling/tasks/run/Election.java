@@ -1,6 +1,7 @@
 package io.starling.tasks.run;
 
 import io.starling.kit.assignment.Assignments;
+import io.starling.kit.assignment.DiskRoom;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.router.port.RemoteNode;
 import io.starling.tasks.log.Coverage;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds a realm's runner. A runner keeps its role until it stops, because a change interrupts all
  * attempts. Without a runner, or with several after a network partition, {@link Assignments}
- * chooses.
+ * chooses. A node without room on its disk leaves the role to a node that has room.
  *
  * <p>A follower polls its runner and new peers, and every other node polls all peers. There is no
  * consensus.
@@ -30,6 +31,9 @@ final class Election {
 
   /** How long a linked node that does not answer can delay a takeover. */
   static final long PATIENCE_MILLIS = 15_000;
+
+  /** How long the attempts of a runner without room can take before it resigns. */
+  private static final long YIELD_MILLIS = 2_000;
 
   /** Nodes exchange these names. */
   private enum Role {
@@ -43,16 +47,19 @@ final class Election {
   private final Machine machine;
   private final CatchUp catchUp;
   private final Reentry reentry;
+  private final DiskRoom disk = new DiskRoom();
   private volatile @Nullable Runner runner;
   private @Nullable RemoteNode leader;
   private List<RemoteNode> peers = List.of();
   private boolean isPolling;
   private boolean isLeaving;
   private boolean isRepairWanted;
+  private boolean canPeerTakeOver;
   private long nextPoll;
   private long polledAt;
   private long settledAt;
   private long resignAt = Long.MAX_VALUE;
+  private long yieldAt = Long.MAX_VALUE;
 
   Election(RealmContext context, CatchUp catchUp, Reentry reentry) {
     this.context = context;
@@ -102,14 +109,27 @@ final class Election {
     if (leader != null) {
       return Role.FOLLOWER;
     }
-    return isLeaving || context.log().failure() != null ? Role.UNFIT : Role.CANDIDATE;
+    return isFit() && !yields() ? Role.CANDIDATE : Role.UNFIT;
+  }
+
+  private boolean isFit() {
+    return !isLeaving && context.log().failure() == null;
+  }
+
+  private boolean hasRoom() {
+    return disk.update(machine.freeSpace(), context.settings().spaceLeft());
+  }
+
+  /** Returns whether this node leaves the role to a peer, because only that peer has room. */
+  private boolean yields() {
+    return !hasRoom() && canPeerTakeOver;
   }
 
   /** Answers a peer's poll. */
   List<?> report(boolean isPeerStalled) {
     isRepairWanted |= isPeerStalled;
     return context.log().isLoaded()
-        ? List.of(role().name(), context.log().coverage().toValues())
+        ? List.of(role().name(), context.log().coverage().toValues(), isFit() && hasRoom())
         : List.of();
   }
 
@@ -120,9 +140,13 @@ final class Election {
   void tick() {
     followPeers();
     Runner own = runner;
+    boolean yields = yields();
+    yieldAt = yields ? Math.min(yieldAt, machine.uptime() + YIELD_MILLIS) : Long.MAX_VALUE;
     if (own != null) {
-      own.setDraining(isLeaving);
-      boolean hasDrained = isLeaving && (own.isIdle() || machine.uptime() >= resignAt);
+      boolean drains = isLeaving || yields;
+      own.setDraining(drains);
+      boolean hasDrained =
+          drains && (own.isIdle() || machine.uptime() >= Math.min(resignAt, yieldAt));
       if (hasDrained || context.log().replicated().failure() != null) {
         resign();
       }
@@ -187,12 +211,16 @@ final class Election {
     followPeers();
     Map<RemoteNode, Role> roles = new LinkedHashMap<>();
     Coverage reported = new Coverage();
+    canPeerTakeOver = false;
     answers.forEach(
         (peer, answer) -> {
           if (!answer.isEmpty() && peers.contains(peer)) {
             Fields fields = new Fields(answer);
-            roles.put(peer, Role.valueOf(fields.text()));
+            Role role = Role.valueOf(fields.text());
+            roles.put(peer, role);
             reported.addAll(Coverage.from(fields.nested()));
+            // Protocol version 11 does not report its room.
+            canPeerTakeOver |= fields.hasNext() ? fields.flag() : role != Role.UNFIT;
           }
         });
     catchUp.expect(reported, answers.keySet(), List.copyOf(roles.keySet()));
@@ -208,7 +236,7 @@ final class Election {
     }
     boolean hasAskedAll = answers.keySet().containsAll(peers);
     if (hasAskedAll && mayTakeOver(roles)) {
-      runner = new Runner(context, catchUp);
+      runner = new Runner(context, catchUp, this::yields);
     }
     if (leader != null || runner != null || hasWaitedEnough()) {
       catchUp.markInformed();

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ final class Runner implements TaskTable.Listener {
 
   private final RealmContext context;
   private final CatchUp catchUp;
+  private final BooleanSupplier yields;
   private final Dispatcher dispatcher;
   private final Replies replies;
   private final Repairs repairs;
@@ -49,7 +51,9 @@ final class Runner implements TaskTable.Listener {
   private volatile Census census = Census.NONE;
   private volatile @Nullable String reachedLimit;
 
-  Runner(RealmContext context, CatchUp catchUp) {
+  /** {@code yields} is true while this node is about to leave the role to a node with room. */
+  Runner(RealmContext context, CatchUp catchUp, BooleanSupplier yields) {
+    this.yields = yields;
     this.context = context;
     this.catchUp = catchUp;
     this.dispatcher = new Dispatcher(context, this::isServing);
@@ -240,6 +244,9 @@ final class Runner implements TaskTable.Listener {
   }
 
   private void requireRoom(Request.Start start) {
+    if (yields.getAsBoolean()) {
+      throw new TaskRefusal(Reply.NO_RUNNER); // The next runner gets the request.
+    }
     String limit = context.room().limitFor(start.mandate().caller().user(), start.input().size());
     if (limit != null) {
       reachedLimit = limit;

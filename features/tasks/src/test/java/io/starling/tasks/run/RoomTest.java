@@ -243,14 +243,49 @@ class RoomTest {
     application.policies.put(KEPT, new TaskPolicy(1, DAY, null, 1, DAY, null));
     UUID id = queue(KEPT, 1);
     run(1_000);
-    cluster.freeSpace = 0;
+    cluster.anyNode().freeSpace = 0;
     application.calls.getFirst().signals.accept(new Signal.Progress(new byte[1], null));
     run(5_000);
     assertThat(get(id)).contains("reason=no_room");
 
-    cluster.freeSpace = cluster.settings.spaceLeft() - 1;
+    cluster.anyNode().freeSpace = cluster.settings.spaceLeft() - 1;
     run(5_000);
     assertThat(get(id)).contains("state=running");
+  }
+
+  @Test
+  void aRunnerWithoutRoomResignsAndRefusesNoTask() {
+    cluster.startNodes(3);
+    queue(KEPT, 1);
+    SimulatedNode first = cluster.runner();
+    first.freeSpace = 0;
+    assertThat(cluster.ask(first, cluster.newTask(KEPT, "user", 0, 1)).error()).isNull();
+
+    SimulatedNode second = cluster.runner();
+    second.freeSpace = 0;
+    assertThat(cluster.ask(first, cluster.newTask(KEPT, "user", 0, 1)).error()).isNull();
+    assertThat(cluster.runner()).isNotIn(first, second);
+  }
+
+  @Test
+  void theRunnerStaysWhileNoOtherDiskIsClearlyAboveTheLimit() {
+    cluster.startNodes(3);
+    UUID id = queue(KEPT, 1);
+    SimulatedNode runner = cluster.runner();
+    SimulatedNode other = cluster.nodes.stream().filter(it -> it != runner).findAny().orElseThrow();
+    long limit = cluster.settings.spaceLeft();
+    cluster.nodes.stream().filter(it -> it != runner).forEach(it -> it.freeSpace = 0);
+    run(2_000);
+    runner.freeSpace = 0;
+    for (int i = 0; i < 4; i++) {
+      other.freeSpace = limit - i % 2;
+      run(5_000);
+      assertThat(cluster.nodes).filteredOn(SimulatedNode::isRunner).containsExactly(runner);
+    }
+
+    runner.cutPower();
+    assertThat(cluster.runner().freeSpace).isLessThan(limit);
+    assertThat(get(id)).contains("state=");
   }
 
   @Test

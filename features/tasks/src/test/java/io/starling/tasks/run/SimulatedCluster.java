@@ -34,7 +34,6 @@ final class SimulatedCluster {
   TaskSettings settings = new TaskSettings(1 << 20, 1 << 20, 1 << 20, 1 << 20);
   long memory = 64 << 20;
   boolean isRestarting;
-  long freeSpace = Long.MAX_VALUE;
 
   SimulatedCluster(long seed) {
     random = new SplittableRandom(seed);

@@ -35,6 +35,7 @@ final class SimulatedNode {
   long clockOffset;
   boolean expectsPeer;
   boolean isFenced;
+  long freeSpace = Long.MAX_VALUE;
 
   SimulatedNode(SimulatedCluster cluster, int tag) {
     this.cluster = cluster;
@@ -248,7 +249,7 @@ final class SimulatedNode {
 
     @Override
     public long freeSpace() {
-      return cluster.freeSpace;
+      return freeSpace;
     }
   }
 }
