@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three session stores in chosen sequences of failures. */
 final class NodeFailureTest {
@@ -58,6 +59,44 @@ final class NodeFailureTest {
 
     assertThat(publisher.acknowledged()).isEmpty();
     assertThat(cluster.nodes()).filteredOn(node -> node.store().isIsolated()).containsExactly(a);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void nodeThatIsLinkedButStillStartingDelaysNoPublication(boolean isOnlyPeer) {
+    start(1);
+    c.kill();
+    if (isOnlyPeer) {
+      b.kill();
+    }
+    cluster.run(8000);
+    c.start();
+    c.linkTo(a).hold();
+    cluster.run(500);
+
+    publish("t/1");
+    assertThat(publisher.acknowledged()).hasSize(1);
+
+    c.linkTo(a).release();
+    connect(reader, c);
+    assertThat(reader.received()).containsExactly("q1 publisher 1");
+  }
+
+  @Test
+  void nodeThatLagsSoFarThatItNeedsASnapshotDelaysNoPublication() {
+    start(2);
+    a.linkTo(c).hold();
+
+    for (int i = 0; i < 10; i++) {
+      publisher.publish("t/1", 1, 4 << 20);
+      cluster.run(500);
+    }
+    publish("t/1");
+    assertThat(publisher.acknowledged()).hasSize(11);
+
+    a.linkTo(c).release();
+    cluster.run(10_000);
+    assertThat(reader.received()).hasSize(11);
   }
 
   @Test

@@ -83,6 +83,7 @@ final class Peer {
   /** Null until an answer is late. */
   private @Nullable BooleanSupplier isOverdue;
 
+  private boolean isNewcomer;
   private boolean isWaiting;
   private boolean owesStatus;
   private boolean isPingDue;
@@ -134,6 +135,16 @@ final class Peer {
       isOverdue = environment.replyDeadline(name, Math.max(0, millis - waited));
     }
     return isOverdue.getAsBoolean();
+  }
+
+  /** Lets the peer count as unresponsive until its first message. */
+  void markAsNewcomer() {
+    isNewcomer = true;
+  }
+
+  /** Returns whether the peer is a newcomer whose store has not started yet. */
+  boolean isStarting() {
+    return isNewcomer && origin == 0;
   }
 
   boolean isWaiting() {
@@ -211,6 +222,11 @@ final class Peer {
     stored = VersionVector.EMPTY;
     answers.clear();
     answeredProbe = passedProbe;
+  }
+
+  /** Notes that this round follows one in which the peer's sessions have arrived. */
+  void keepSessions() {
+    round.hasSessions = true;
   }
 
   void send(PeerMessage message) {

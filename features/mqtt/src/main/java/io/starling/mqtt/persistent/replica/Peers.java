@@ -61,6 +61,7 @@ public final class Peers {
   private List<Long> origins = List.of();
   private List<Placement.Member> members = List.of();
   private Placement placement;
+  private boolean hasJoined;
   private long view;
   private long turnMillis;
   private long pingMillis;
@@ -132,6 +133,8 @@ public final class Peers {
 
   /** Sets the names of the other live nodes that hold sessions. */
   public void setNodes(Set<String> names) {
+    // A node is linked seconds before its store starts. One that has worked without it continues.
+    boolean canContinue = hasJoined && turnMillis >= partialSearchEndMillis && isCaughtUp();
     for (String gone : List.copyOf(all.keySet())) {
       if (!names.contains(gone)) {
         all.remove(gone);
@@ -144,6 +147,9 @@ public final class Peers {
         Peer peer = new Peer(name, environment, clock);
         if (all.isEmpty() && turnMillis < searchEndMillis) {
           partialSearchEndMillis = turnMillis + PARTIAL_SEARCH_MILLIS;
+        }
+        if (canContinue) {
+          peer.markAsNewcomer();
         }
         all.put(name, peer);
         startRound(peer, clock.next());
@@ -173,6 +179,7 @@ public final class Peers {
       incompleteMillis = now;
     }
     review();
+    hasJoined = hasJoined || (!isAlone() && isCaughtUp());
     if (now - pingMillis >= PING_MILLIS) {
       pingMillis = now;
       ping();
@@ -213,7 +220,9 @@ public final class Peers {
 
   private void review() {
     responsive =
-        all.values().stream().filter(peer -> !peer.hasMissedDeadline(SILENCE_MILLIS)).toList();
+        all.values().stream()
+            .filter(peer -> !peer.isStarting() && !peer.hasMissedDeadline(SILENCE_MILLIS))
+            .toList();
     List<Long> current = responsive.stream().map(Peer::origin).toList();
     if (!current.equals(origins)) {
       origins = current;
@@ -365,7 +374,12 @@ public final class Peers {
   void feed(Feed.Entry batch) {
     for (Peer peer : all.values()) {
       if (!peer.feed(batch)) {
+        // Only the peer lags, so publications need not wait for its answer behind the backlog.
+        boolean hadSessions = peer.hasSessions(table.seen());
         startRound(peer, clock.next());
+        if (hadSessions) {
+          peer.keepSessions();
+        }
       }
     }
   }
