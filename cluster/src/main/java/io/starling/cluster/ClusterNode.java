@@ -325,6 +325,11 @@ public final class ClusterNode implements AutoCloseable {
     started().forget(node);
   }
 
+  /** Tells all nodes whether this node's disk has room for jobs. */
+  public void setHasRoom(boolean hasRoom) {
+    started().setHasRoom(hasRoom);
+  }
+
   /** Returns what was counted since the node's start. */
   public ClusterCounters counters() {
     return started().counters();

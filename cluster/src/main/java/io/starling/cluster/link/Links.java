@@ -20,6 +20,7 @@ import io.starling.cluster.relay.Relay;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.cluster.routes.RoutePace;
 import io.starling.cluster.wire.ControlMessage;
+import io.starling.cluster.wire.ControlMessage.DiskState;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.ControlMessage.Leaving;
@@ -432,6 +433,7 @@ final class Links implements NodeLink.Home {
     place.durable().linked(link.peer().node().id(), new LinkLine(eventLoop, link));
     link.send(place.ids().told());
     link.send(new Peers(neighbours.linked()));
+    link.send(new DiskState(localNode.hasRoom()));
     if (localNode.isLeaving()) {
       link.send(new Leaving());
     }

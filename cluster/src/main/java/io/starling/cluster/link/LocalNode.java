@@ -19,6 +19,7 @@ final class LocalNode {
 
   private boolean wasLinked;
   private boolean leaving;
+  private boolean hasRoom = true;
   private boolean closing;
   private @Nullable String refused;
 
@@ -61,6 +62,14 @@ final class LocalNode {
 
   boolean isLeaving() {
     return leaving;
+  }
+
+  void setHasRoom(boolean isFree) {
+    hasRoom = isFree;
+  }
+
+  boolean hasRoom() {
+    return hasRoom;
   }
 
   void close() {

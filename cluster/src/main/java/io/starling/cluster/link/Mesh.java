@@ -20,6 +20,7 @@ import io.starling.cluster.port.MemberMemory;
 import io.starling.cluster.port.NodeIdentity;
 import io.starling.cluster.port.OwnGeneration;
 import io.starling.cluster.routes.OwnRoutes;
+import io.starling.cluster.wire.ControlMessage.DiskState;
 import io.starling.cluster.wire.ControlMessage.Leaving;
 import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.RemoteNode;
@@ -492,6 +493,16 @@ public final class Mesh implements AutoCloseable {
     return neighbours
         .picture(place.sessions().getAsLong(), links.all(), bypass.cutOff(now()))
         .with(routeRepairs.problems(now()));
+  }
+
+  /** Tells all nodes whether this node's disk has room for jobs. */
+  public void setHasRoom(boolean hasRoom) {
+    eventLoop.execute(
+        () -> {
+          localNode.setHasRoom(hasRoom);
+          links.tell(new DiskState(hasRoom));
+          trackWorkers();
+        });
   }
 
   // The end.

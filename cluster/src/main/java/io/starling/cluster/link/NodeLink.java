@@ -16,6 +16,7 @@ import io.starling.cluster.routes.OwnRoutes;
 import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
+import io.starling.cluster.wire.ControlMessage.DiskState;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.EventsSent;
 import io.starling.cluster.wire.ControlMessage.Forwarded;
@@ -138,6 +139,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   private final Farewell farewell;
   private boolean up;
   private boolean leaving;
+  private @Nullable DiskState diskState;
   private boolean parting;
 
   private boolean ending;
@@ -276,6 +278,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
         leaving = true;
         node.setTakesCalls(false);
       }
+      case DiskState state -> diskState = state;
       case Parting _ -> part();
       case EventsSent sent -> farewell.announced(sent.events());
       case Routes batch -> routes.install(batch);
@@ -291,6 +294,11 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
       case RouteDigest digest -> routes.compare(digest);
       case Ids _, Peers _, Suspects _, Members _, Durable _ -> home.told(this, message);
     }
+  }
+
+  /** Returns null until the other node has reported its disk. */
+  @Nullable DiskState diskState() {
+    return diskState;
   }
 
   private void part() {

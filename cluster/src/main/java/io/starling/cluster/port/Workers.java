@@ -7,12 +7,14 @@ import java.util.Set;
  *
  * @param all their names, including this node's
  * @param leaving the names of the nodes that are shutting down
+ * @param full the names of the nodes whose disks have no room
  */
-public record Workers(Set<String> all, Set<String> leaving) {
+public record Workers(Set<String> all, Set<String> leaving, Set<String> full) {
 
   /** Copies the sets. */
   public Workers {
     all = Set.copyOf(all);
     leaving = Set.copyOf(leaving);
+    full = Set.copyOf(full);
   }
 }

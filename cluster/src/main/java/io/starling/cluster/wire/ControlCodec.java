@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
+import io.starling.cluster.wire.ControlMessage.DiskState;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.EventsSent;
 import io.starling.cluster.wire.ControlMessage.Forwarded;
@@ -63,6 +64,7 @@ public final class ControlCodec {
   private static final int SUSPECTS = 0x88;
   private static final int FORWARDED = 0x89;
   private static final int EVENTS_SENT = 0x8A;
+  private static final int DISK_STATE = 0x8B;
   private static final int DURABLE = 0x90;
 
   private ControlCodec() {}
@@ -102,6 +104,7 @@ public final class ControlCodec {
           fields.fields(3, f -> RouteFields.write(route, f));
         }
       }
+      case DiskState m -> fields.integer(1, m.hasRoom() ? 1 : 0);
       case EventsSent m -> fields.integer(1, m.events());
       case RealmWanted m -> fields.uri(1, m.realm());
       case RouteDigestWanted m -> RouteCheckFields.write(m, fields);
@@ -157,6 +160,7 @@ public final class ControlCodec {
       case ROUTES_TOLD -> new RoutesTold();
       case CONFIRM_ROUTES -> new ConfirmRoutes();
       case ROUTES_CONFIRMED -> new RoutesConfirmed();
+      case DISK_STATE -> diskState(fields);
       case EVENTS_SENT -> eventsSent(fields);
       case REALM_WANTED -> realmWanted(fields);
       case ROUTE_DIGEST_WANTED -> RouteCheckFields.digestWanted(fields);
@@ -186,6 +190,7 @@ public final class ControlCodec {
       case RoutesTold _ -> ROUTES_TOLD;
       case ConfirmRoutes _ -> CONFIRM_ROUTES;
       case RoutesConfirmed _ -> ROUTES_CONFIRMED;
+      case DiskState _ -> DISK_STATE;
       case EventsSent _ -> EVENTS_SENT;
       case RealmWanted _ -> REALM_WANTED;
       case RouteDigestWanted _ -> ROUTE_DIGEST_WANTED;
@@ -218,6 +223,16 @@ public final class ControlCodec {
     return held < 0
         ? new Heartbeat(sent, 0, -1, clock, sessions, isReply)
         : new Heartbeat(sent, answered, held, clock, sessions, isReply);
+  }
+
+  private static DiskState diskState(FieldReader in) {
+    boolean hasRoom = false;
+    while (in.next()) {
+      if (in.number() == 1) {
+        hasRoom = in.integer(1) == 1;
+      }
+    }
+    return new DiskState(hasRoom);
   }
 
   private static Suspects suspects(FieldReader in) {

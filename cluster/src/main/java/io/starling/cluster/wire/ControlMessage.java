@@ -3,6 +3,7 @@ package io.starling.cluster.wire;
 import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.relay.Parcel;
+import io.starling.router.port.Capability;
 import io.starling.router.port.Route;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -53,6 +54,13 @@ public sealed interface ControlMessage {
 
   /** The node is about to stop: it takes no new calls, those in flight go on. */
   record Leaving() implements ControlMessage {}
+
+  /** Whether the node's disk has room for jobs, sent when the link begins and after each change. */
+  record DiskState(boolean hasRoom) implements ControlMessage {
+
+    /** A node with this capability sends the message, and gives no jobs to a node without room. */
+    public static final Capability CAPABILITY = new Capability(12);
+  }
 
   /**
    * The node has ended its sessions and waits for the same message, by which the other one says

@@ -145,16 +145,16 @@ class MemberLinksTest {
     int newest = Hello.Versions.OURS.max();
     try (TestNode a = TestNode.named("a").start()) {
       try (TestNode b = TestNode.named("b").join(a).start()) {
-        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of()));
+        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of(), Set.of()));
         await().atMost(PATIENCE).until(() -> a.news.links.contains("b speaks " + newest));
         await().atMost(PATIENCE).until(() -> b.news.links.contains("a speaks " + newest));
 
         b.mesh.leave();
 
-        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of("b")));
-        awaitWorkers(b, new Workers(Set.of("a", "b"), Set.of("b")));
+        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of("b"), Set.of()));
+        awaitWorkers(b, new Workers(Set.of("a", "b"), Set.of("b"), Set.of()));
       }
-      awaitWorkers(a, new Workers(Set.of("a"), Set.of()));
+      awaitWorkers(a, new Workers(Set.of("a"), Set.of(), Set.of()));
     }
   }
 

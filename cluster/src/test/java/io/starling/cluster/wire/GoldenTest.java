@@ -10,6 +10,7 @@ import io.starling.cluster.members.Member.Life;
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.members.MemberTable;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
+import io.starling.cluster.wire.ControlMessage.DiskState;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.EventsSent;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
@@ -253,6 +254,15 @@ class GoldenTest {
 
     assertThat(ByteBufUtil.hexDump(out)).isEqualTo("000000038a0205");
     assertThat(ControlCodec.read(out, 4, 3)).isEqualTo(new EventsSent(5));
+  }
+
+  @Test
+  void theStateOfADiskKeepsItsBytes() {
+    ByteBuf out = Unpooled.buffer();
+    ControlCodec.write(new DiskState(true), out);
+
+    assertThat(ByteBufUtil.hexDump(out)).isEqualTo("000000038b0201");
+    assertThat(ControlCodec.read(out, 4, 3)).isEqualTo(new DiskState(true));
   }
 
   @Test

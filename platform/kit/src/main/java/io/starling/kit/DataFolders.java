@@ -17,6 +17,12 @@ public interface DataFolders {
    */
   <T extends StoredData> T keep(String folder, Function<Path, T> open);
 
+  /**
+   * Declares that a feature refuses data while the disk has less free space. This node then owns no
+   * jobs, unless no other node has room.
+   */
+  void requireFreeSpace(long bytes);
+
   /** Returns a folder for files whose loss is harmless. It may not exist yet. */
   Path scratch(String folder);
 

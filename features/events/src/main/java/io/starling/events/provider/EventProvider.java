@@ -25,6 +25,7 @@ public final class EventProvider implements FeatureProvider<EventSettings> {
   @Override
   public Feature open(EventSettings settings, FeatureContext node) {
     ConsumerFeature consumers = (ConsumerFeature) node.features().feature(ConsumerProvider.class);
+    node.folders().requireFreeSpace(settings.spaceLeft());
     return node.folders()
         .keep(
             EventFeature.FOLDER,

@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
  *
  * @param all their names, including this node's
  * @param leaving the names of the nodes that are shutting down
+ * @param full the names of the nodes whose disks have no room
  */
-public record LiveNodes(Set<String> all, Set<String> leaving) {
+public record LiveNodes(Set<String> all, Set<String> leaving, Set<String> full) {
 
   /** Copies the sets. */
   public LiveNodes {
@@ -18,25 +19,32 @@ public record LiveNodes(Set<String> all, Set<String> leaving) {
     }
     all = Set.copyOf(all);
     leaving = Set.copyOf(leaving);
+    full = Set.copyOf(full);
   }
 
-  /** Returns nodes, none of which is shutting down. */
+  /** Returns nodes, none of which is shutting down or full. */
   public static LiveNodes of(Set<String> names) {
-    return new LiveNodes(names, Set.of());
+    return new LiveNodes(names, Set.of(), Set.of());
   }
 
   /** Returns these nodes, except for some other nodes. */
   public LiveNodes without(Set<String> names) {
-    return new LiveNodes(minus(all, names), leaving);
+    return new LiveNodes(minus(all, names), leaving, full);
   }
 
   private static Set<String> minus(Set<String> nodes, Set<String> names) {
     return nodes.stream().filter(name -> !names.contains(name)).collect(Collectors.toSet());
   }
 
-  /** Returns the nodes that are not shutting down, or all nodes if every node is. */
+  /**
+   * Leaves out the nodes that are shutting down, and then the full ones, unless none would remain.
+   */
   Set<String> eligible() {
-    Set<String> staying = minus(all, leaving);
-    return staying.isEmpty() ? all : staying;
+    return avoiding(avoiding(all, leaving), full);
+  }
+
+  private static Set<String> avoiding(Set<String> nodes, Set<String> names) {
+    Set<String> rest = minus(nodes, names);
+    return rest.isEmpty() ? nodes : rest;
   }
 }

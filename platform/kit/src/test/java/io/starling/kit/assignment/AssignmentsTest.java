@@ -14,7 +14,7 @@ class AssignmentsTest {
 
   @BeforeEach
   void takeOverFromALeavingNode() {
-    assignments.setNodes(new LiveNodes(Set.of("a", "b"), Set.of("b")));
+    assignments.setNodes(new LiveNodes(Set.of("a", "b"), Set.of("b"), Set.of()));
     assignments.add("key");
     assignments.putClaim("key", new Claim<>("b", 4, false, "early"));
     assertThat(assignments.reconcile(0)).isEmpty();

@@ -83,7 +83,7 @@ final class SimulatedOwners {
       Set<String> leaving = new TreeSet<>();
       reachable().forEach(node -> all.add(node.name));
       reachable().stream().filter(node -> node.isLeaving).forEach(node -> leaving.add(node.name));
-      LiveNodes live = new LiveNodes(all, leaving);
+      LiveNodes live = new LiveNodes(all, leaving, Set.of());
       inbox.add(() -> assignments.setNodes(live));
     }
 

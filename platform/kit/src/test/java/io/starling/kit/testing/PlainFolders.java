@@ -21,6 +21,9 @@ public record PlainFolders(Path data) implements DataFolders {
   }
 
   @Override
+  public void requireFreeSpace(long bytes) {}
+
+  @Override
   public Path scratch(String folder) {
     return Objects.requireNonNull(data, "this node has no disk").resolve(folder);
   }

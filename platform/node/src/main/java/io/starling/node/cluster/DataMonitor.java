@@ -60,6 +60,7 @@ public final class DataMonitor {
   private final ClusterJoin join;
   private final DataAlarms alarms;
   private final ReplicaWait wait;
+  private final DiskAnnouncer room;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final GuardedWork ticks = new GuardedWork("starling-data-monitor");
 
@@ -86,6 +87,7 @@ public final class DataMonitor {
     this.disk = storage.disk();
     this.join = join;
     this.alarms = alarms;
+    this.room = new DiskAnnouncer(storage, cluster);
     this.wait = new ReplicaWait(storage.nodeName(), disk.isNew());
     this.mayBeCutOff = !disk.hasMetMember();
   }
@@ -121,6 +123,7 @@ public final class DataMonitor {
 
   private void tick() {
     try {
+      room.check();
       hasJoined = join.tryToFinish();
       alarms.setJoinObstacle(join.obstacle());
       if (hasJoined && !disk.hasMetMember()) {

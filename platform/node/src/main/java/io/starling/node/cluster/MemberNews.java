@@ -60,7 +60,7 @@ public final class MemberNews implements MemberListener {
 
   @Override
   public synchronized void workersChanged(Workers workers) {
-    live = new LiveNodes(workers.all(), workers.leaving());
+    live = new LiveNodes(workers.all(), workers.leaving(), workers.full());
     followers.forEach(follower -> follower.accept(live));
   }
 

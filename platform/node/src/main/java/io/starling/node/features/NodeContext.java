@@ -268,6 +268,11 @@ public record NodeContext(
   }
 
   @Override
+  public void requireFreeSpace(long bytes) {
+    storage.data().requireFreeSpace(bytes);
+  }
+
+  @Override
   public Duration handOverPatience() {
     return storage.configuration().limits().drainTimeout();
   }

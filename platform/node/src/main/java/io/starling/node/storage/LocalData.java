@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -25,10 +26,21 @@ import java.util.stream.Collectors;
 public final class LocalData {
 
   private final Map<String, StoredData> all = new ConcurrentSkipListMap<>();
+  private final AtomicLong reserveBytes = new AtomicLong();
   private volatile boolean isStarted;
 
   public void add(String folder, StoredData data) {
     all.put(folder, data);
+  }
+
+  /** See {@link io.starling.kit.DataFolders#requireFreeSpace}. */
+  public void requireFreeSpace(long bytes) {
+    reserveBytes.accumulateAndGet(bytes, Math::max);
+  }
+
+  /** Returns the free space below which a feature refuses data. */
+  public long reserveBytes() {
+    return reserveBytes.get();
   }
 
   /** Called when the features have started. This node's holdings are unknown before. */
