@@ -97,7 +97,11 @@ class StarlingIT {
 
     String admin = "http://" + listeners.get("admin-http");
     assertThat(HttpGet.of(admin + "/ready").statusCode()).isEqualTo(200);
-    assertThat(HttpGet.of(admin + "/metrics").body().lines()).contains("starling_calls_total 3.0");
+    assertThat(HttpGet.of(admin + "/metrics").body().lines())
+        .contains("starling_calls_total 3.0")
+        .as("the JDK, which sleeps at its limit, allocates no chunk of Netty's memory")
+        .anyMatch(it -> it.matches("jvm_buffer_memory_used_bytes.id=\"direct\". \\d{1,6}\\.0"))
+        .anyMatch(it -> it.matches("jvm_buffer_memory_used_bytes.id=\"netty\". [1-9].*"));
 
     daemon.terminate();
 

@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
@@ -7,6 +8,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.util.internal.PlatformDependent;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.starling.cluster.port.ClusterCounter;
@@ -71,6 +73,10 @@ final class NodeMetrics {
     this.router = router;
     this.version = version;
     new JvmMemoryMetrics().bindTo(jvm);
+    Gauge.builder("jvm.buffer.memory.used", PlatformDependent::usedDirectMemory)
+        .tag("id", "netty")
+        .baseUnit("bytes")
+        .register(jvm);
     new JvmThreadMetrics().bindTo(jvm);
     new ProcessorMetrics().bindTo(jvm);
     new FileDescriptorMetrics().bindTo(jvm);
