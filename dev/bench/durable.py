@@ -2,6 +2,7 @@
 
 One publisher keeps 64 publications of 256 bytes in flight. All figures are medians of the rounds after a warm-up, and CPU time is the
 sum for all servers. The data is in TMPDIR. The nodes come from STARLING_HOME or ./mvnw package, and nats-server from NATS_SERVER or the PATH.
+The parts `retained` and `baseline` run only with --only. The second compares with another build, and starts a Kafka broker.
 """
 
 import argparse
@@ -9,24 +10,30 @@ import contextlib
 import json
 import math
 import os
+import pathlib
+import socket
 import statistics
+import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 import durable_nats
 from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, measure, pump
 from e2e.cluster.load.cluster import Host
+from harness import kafka_broker
 from harness.admin import MASTER_REALM
 from harness.cluster import Cluster
-from harness.cpu import JAVA_OPTION
+from harness.cpu import JAVA_OPTION, seconds_without_compiler
+from harness.polling import until
 from harness.wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
 
 REALM, ORDERS, DEVICES = 'shop', 'com.example.orders', 'com.example.device.'
 HISTORIES = [{'uri': ORDERS, 'durable': True, 'size': '64GiB'}, {'uri': DEVICES, 'match': 'prefix', 'durable': True, 'size': '64GiB'}]
 REALMS = json.dumps([MASTER_REALM, {'uri': REALM, 'security_enabled': False, 'event_history': HISTORIES}])
+KAFKA = 'com.example.kafka'
 READ_BACK_MAX = 500_000
 DEADLINE = 120
 
@@ -72,10 +79,11 @@ def arrivals(session: Any, *kinds: int) -> Iterator[int]:
 
 def publish(
         host: Host, topics: Sequence[str], *, events: int = sys.maxsize, seconds: float = math.inf, in_flight: int = IN_FLIGHT,
-        payload_bytes: int = PAYLOAD_BYTES) -> int:
+        payload_bytes: int = PAYLOAD_BYTES, retain: bool = False) -> int:
     """Publishes to the topics in turn, and returns the number of events."""
     with join(host) as session:
-        frames = [session.connection.encode([PUBLISH, 0xFFFF_FFFF, {'acknowledge': True}, topic, ['x' * payload_bytes]]) for topic in topics]
+        options = {'acknowledge': True} | ({'retain': True} if retain else {})
+        frames = [session.connection.encode([PUBLISH, 0xFFFF_FFFF, options, topic, ['x' * payload_bytes]]) for topic in topics]
         halves = [frame.split(b'\xff' * 4) for frame in frames]
         return pump(
             session.connection.socket, lambda number: number.to_bytes(4, 'big').join(halves[number % len(halves)]),
@@ -113,6 +121,80 @@ def replication(options: argparse.Namespace) -> None:
     print(f'=> reading back in a cluster against one node: {read_two.cpu / read_one.cpu:.2f} times the CPU, {read_two.rate / read_one.rate:.2f} times the rate')
 
 
+def publish_unacknowledged(host: Host, topic: str, seconds: float, *, retain: bool = False) -> int:
+    """Only each thousandth event asks for an acknowledgement, on another topic, to pace the others."""
+    with join(host) as session:
+        frame = session.connection.encode([PUBLISH, 0xFFFF_FFFF, {'retain': retain}, topic, ['x' * PAYLOAD_BYTES]]).split(b'\xff' * 4)
+        end, events = time.monotonic() + seconds, 0
+        while time.monotonic() < end:
+            session.connection.socket.sendall(b''.join(session.next().to_bytes(4, 'big').join(frame) for _ in range(1_000)))
+            session.publish('com.example.pace', [])
+            events += 1_000
+        return events
+
+
+def compare(title: str, options: argparse.Namespace, *loads: tuple[Host, Callable[[], int]]) -> None:
+    """Lets two loads take turns, and prints the first one's median ratios to the second."""
+    def play(host: Host, load: Callable[[], int]) -> tuple[float, float]:
+        begin, used = time.monotonic(), seconds_without_compiler(host.node.pid)
+        events = load()
+        return events / (time.monotonic() - begin), (seconds_without_compiler(host.node.pid) - used) / events
+
+    rounds = [[play(*load) for load in loads] for _ in range(options.warm_up + options.rounds)][-options.rounds:]
+    rate, cpu = (statistics.median(first[figure] / second[figure] for first, second in rounds) for figure in (0, 1))
+    print(f'=> {title}: {rate:.2f} times the rate ({statistics.median(first[0] for first, _ in rounds):,.0f}/s), {cpu:.2f} times the CPU', flush=True)
+
+
+def retained(options: argparse.Namespace) -> None:
+    topics = [f'com.example.state.{number}' for number in range(1_000)]
+    with cluster(1) as (host,):
+        compare(
+            'acknowledged retained events against durable events', options,
+            (host, lambda: publish(host, topics, seconds=options.seconds, retain=True)),
+            (host, lambda: publish(host, [ORDERS], seconds=options.seconds)))
+
+
+@contextlib.contextmanager
+def kafka() -> Iterator[str]:
+    with tempfile.TemporaryDirectory() as folder:
+        with socket.create_server(('127.0.0.1', 0)) as clients, socket.create_server(('127.0.0.1', 0)) as controller:
+            port = clients.getsockname()[1]
+            command = kafka_broker.prepare(pathlib.Path(folder), port, controller.getsockname()[1])
+        with subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as broker:
+            try:
+                yield f'127.0.0.1:{port}'
+            finally:
+                broker.kill()
+
+
+def baseline(options: argparse.Namespace) -> None:
+    def start(name: str, rule_options: Mapping[str, bool], home: pathlib.Path | None = None) -> Host:
+        host = Host(name, kafka__clients__default__brokers=address)
+        host.node.command = home / 'bin/starling' if home else host.node.command
+        host.node.settings['realms'] = REALMS
+        host.node.java_options += f' {JAVA_OPTION}'
+        running.enter_context(host.node)
+        host.node.call('kafka.load', {'id': 'bench', 'subscriptions': [
+            {'match': {'realm': REALM, 'topic': KAFKA}, 'action': {'topic': 'bench', 'options': rule_options}}]})
+        return host
+
+    def is_confirmed() -> bool:
+        with contextlib.suppress(AssertionError):
+            return publish(other, [KAFKA], events=1) == 1
+        return False
+
+    def both(title: str, load: Callable[[Host], int]) -> None:
+        compare(f'{title}, against the baseline', options, (own, lambda: load(own)), (other, lambda: load(other)))
+
+    with kafka() as address, contextlib.ExitStack() as running:
+        own, other = start('own', {}), start('other', {'acknowledge': True}, options.baseline)
+        until(is_confirmed, 'Kafka confirms a record', pause=1)
+        both('acknowledged events for Kafka, where the baseline has acknowledge: true', lambda host: publish(host, [KAFKA], seconds=options.seconds))
+        both('unacknowledged events', lambda host: publish_unacknowledged(host, 'com.example.plain', options.seconds))
+        both('unacknowledged retained events', lambda host: publish_unacknowledged(host, 'com.example.state', options.seconds, retain=True))
+        both('unacknowledged events for Kafka', lambda host: publish_unacknowledged(host, KAFKA, options.seconds))
+
+
 def jetstream(options: argparse.Namespace) -> None:
     durable_nats.compare(options.seconds, options.rounds)
 
@@ -128,15 +210,16 @@ def sync_seconds() -> float:
 
 
 def main() -> None:
-    parts = {part.__name__: part for part in (replication, jetstream)}
+    parts = {part.__name__: part for part in (replication, jetstream, retained, baseline)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('seconds', type=float, nargs='?', default=3, help='length of a round')
     parser.add_argument('rounds', type=int, nargs='?', default=3, help='number of measured rounds')
     parser.add_argument('--warm-up', type=int, default=30, help='maximum number of rounds before them, until the JIT compiler is quiet')
     parser.add_argument('--only', choices=parts, action='append', help='run only this part')
+    parser.add_argument('--baseline', type=pathlib.Path, help='the unpacked build for the part baseline; by default this one')
     options = parser.parse_args()
     print(f'the disk writes and syncs {IN_FLIGHT} events in {sync_seconds() * 1e3:.2f} ms', flush=True)
-    for name in options.only or parts:
+    for name in options.only or ('replication', 'jetstream'):
         parts[name](options)
         sys.stdout.flush()
 
