@@ -74,7 +74,11 @@ class HistoriesTest {
       assertThat(root.tells("GET", PATH, null)).contains("com.shop.old", "\"uri\":\"com.shop.\"");
       assertThat(root.tells("DELETE", PATH + "/com.shop.orders/events", null)).isEqualTo("200 2");
       assertThat(root.object("GET", PATH + "/com.shop.orders", null).get("events")).isEqualTo(100L);
-      assertThat(root.tells("DELETE", PATH + "/com.shop.?match=prefix", null)).isEqualTo("204");
+      assertThat(root.tells("DELETE", PATH + "/com.shop.?match=prefix", null))
+          .startsWith("4")
+          .contains("force");
+      assertThat(root.tells("DELETE", PATH + "/com.shop.?match=prefix&force=true", null))
+          .isEqualTo("204");
       assertThat(root.tells("GET", PATH + "/com.shop.?match=prefix", null))
           .startsWith("404 {\"code\":\"no_such_history\"");
       assertThat(root.tells("PUT", PATH, Map.of("uri", "com.shop.a", "events", "many")))
