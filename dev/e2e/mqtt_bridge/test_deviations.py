@@ -14,7 +14,7 @@ from harness.cluster import Cluster
 from harness.node import await_converged
 from harness.polling import until
 
-POLICIES = {'live': {}, 'drop': {'durable': True, 'on_failure': 'drop'}, 'letter': {'durable': True, 'dead_letter': 'durable.refused'}}
+POLICIES = {'live': {'durable': False}, 'drop': {'durable': True, 'on_failure': 'drop'}, 'letter': {'durable': True, 'dead_letter': 'durable.refused'}}
 
 
 def refusal(code):
