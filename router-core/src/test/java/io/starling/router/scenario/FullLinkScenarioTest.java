@@ -106,7 +106,7 @@ class FullLinkScenarioTest extends ScriptedTest {
     assertThat(scenario().cluster().count(Counter.EVENTS_DROPPED_MAILBOX)).isEqualTo(2);
     assertThat(queue).singleElement().matches(LinkOrder::outlastsLink);
 
-    network().seenFrom(0, 1).send(0, queue.getFirst());
+    network().seenFrom(0, 1).sendPaced(0, queue.getFirst());
     play(
         """
         after 1100 ms
