@@ -2,6 +2,7 @@ package io.starling.contract.partner;
 
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.contract.Member;
 import java.io.IOException;
@@ -83,7 +84,7 @@ final class KafkaJob implements PartnerJob {
   @Override
   public void send(Member node, WampClient client) {
     if (rule.equals(OUT)) {
-      client.publish(cell.topic(), 1).join();
+      client.publish(PublishRequest.to(cell.topic()).withArgs(1).withAcknowledge(false)).join();
     } else if (rule.equals(CALL)) {
       var _ = client.call(cell.topic(), 1).thenRun(() -> isAnswered = true);
     }
