@@ -101,6 +101,13 @@ class Member(AdministeredNode):
         with administrator(self) as session:
             return session.expect(wire.RESULT, session.call('starling.validation.load', [SHOP, VALIDATION]), deadline=DEADLINE)[4:]
 
+    def export(self, realm: object) -> object:
+        """Returns a realm's document, with the default age of its durable histories, which only some versions show."""
+        document = self.call('realm.export', realm)
+        for history in document.get('event_history', []):
+            history.setdefault('time', '7d')
+        return document
+
     def resume(self, client_id: str) -> Any:
         device = wire.Stream(self.address('mqtt'))
         device.write(mqtt_packets.resume(client_id))
@@ -164,7 +171,7 @@ class Trial:
                 'invalid call': ask(bob, 'shop.order', count='many'),
                 'validation warnings': node.validation_warnings(),
                 'retained event': subscriber.expect(wire.EVENT, deadline=DEADLINE)[4],
-                'realms': [node.call('realm.export', realm['uri']) for realm in REALMS],
+                'realms': [node.export(realm['uri']) for realm in REALMS],
                 'policies': [policy['name'] for policy in node.call('policy.list', SHOP)],
                 'MQTT sessions': sorted(session['client_id'] for session in node.call('mqtt.session.list', PLANT)),
                 'alarms': sorted({alarm['name'] for alarm in node.call('alarm.list')} - OFFLINE_READERS),
@@ -255,7 +262,10 @@ def await_equal(subject: str, observe: Callable[[], Facts], expected: Facts) -> 
 
     def is_equal() -> bool:
         found = observe()
-        differences[:] = [f'\n  {name}: {found[name]}, instead of {value}' for name, value in expected.items() if found[name] != value]
+        latest = [f'\n  {name}: {found[name]}, instead of {value}' for name, value in expected.items() if found[name] != value]
+        if latest and latest != differences:
+            print(f"{subject}, so far:{''.join(latest)}", flush=True)
+        differences[:] = latest
         return not differences
 
     until(is_equal, lambda: f"{subject}:{''.join(differences)}", DEADLINE, pause=1)
