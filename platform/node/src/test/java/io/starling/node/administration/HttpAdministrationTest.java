@@ -270,7 +270,7 @@ class HttpAdministrationTest {
                 root.tells("DELETE", path, "dry_run=true"),
                 root.tells("DELETE", path, "[\"com.other\"]"),
                 root.tells(
-                    "POST", "/services/apply?prune&dry_run=true", Map.of("uri", "com.shop"))))
+                    "POST", "/services/apply?prune&pretend=true", Map.of("uri", "com.shop"))))
         .allMatch(answer -> answer.matches("400 .*nothing was changed.*"));
     assertThat(root.get("/realms/com.shop/users/ann").statusCode()).isEqualTo(200);
 
