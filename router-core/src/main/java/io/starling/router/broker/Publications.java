@@ -57,7 +57,6 @@ final class Publications implements MetaEvents {
   private final Rules rules;
   private final Topics topics;
   private final RetainedEvents retained;
-  private final Histories histories;
   private final Repetitions repetitions;
   private final Recorder recorder;
   private final DurableExclusions exclusions;
@@ -83,7 +82,6 @@ final class Publications implements MetaEvents {
     this.rules = rules;
     this.topics = topics;
     this.retained = retained;
-    this.histories = histories;
     this.repetitions = new Repetitions(loop, named);
     this.recorder = new Recorder(loop, histories);
     this.exclusions = new DurableExclusions(recorder);

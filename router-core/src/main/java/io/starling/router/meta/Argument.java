@@ -44,6 +44,8 @@ public enum Argument {
   };
 
   private final String text;
+
+  @SuppressWarnings("ImmutableEnumChecker") // A record of two numbers.
   private final ArgumentLimit limit;
 
   Argument(String text) {

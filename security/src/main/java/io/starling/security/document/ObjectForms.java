@@ -86,7 +86,7 @@ public final class ObjectForms {
 
   /** Reads an entry of {@code event_history} that may omit keys; null if it is invalid. */
   public static @Nullable HistorySettings partialHistory(@Nullable Object entry) {
-    return HistoryDocument.readPartial(new Problems().locate(entry));
+    return entry == null ? null : HistoryDocument.readPartial(new Problems().locate(entry));
   }
 
   /**

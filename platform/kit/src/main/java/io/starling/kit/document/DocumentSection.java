@@ -131,11 +131,11 @@ final class DocumentSection<T> implements RealmSection {
       }
     }
     List<DocumentId> pruned = call.flagKeyword("prune") ? List.copyOf(unlisted) : List.of();
-    List<Edit<T>> deletions =
-        pruned.stream()
-            .map(id -> Objects.requireNonNull(basis.find(id.realm(), id.id())))
-            .map(document -> new Edit<>(basis, Action.DELETE, request, document, document))
-            .toList();
+    List<Edit<T>> deletions = new ArrayList<>();
+    for (DocumentId id : pruned) {
+      Document<T> document = Objects.requireNonNull(basis.find(id.realm(), id.id()));
+      deletions.add(new Edit<>(basis, Action.DELETE, request, document, document));
+    }
     rehearse(preview, basis, deletions);
     rehearse(preview, basis, List.copyOf(loads.keySet()));
     loads.keySet().removeIf(edit -> !differs(edit));
