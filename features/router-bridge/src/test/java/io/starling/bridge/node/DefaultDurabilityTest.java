@@ -3,6 +3,7 @@ package io.starling.bridge.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
@@ -153,7 +154,11 @@ class DefaultDurabilityTest {
     await().atMost(PATIENCE).until(() -> arrived.contains("com.shop.other 3"));
 
     awaitStatus("pending", 0L);
-    admin("history.delete", "shop", "com.shop.", "prefix");
+    root.call(
+            CallRequest.to("starling.history.delete")
+                .withArgs("shop", "com.shop.", "prefix")
+                .withKwargs(Map.of("force", true)))
+        .join();
     await()
         .atMost(PATIENCE)
         .until(() -> tryPublish(shop, "com.shop.other", 4) && arrived.contains("com.shop.other 4"));
