@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "apply",
     description =
-        "Changes realms to match a YAML or JSON file, and prints the changes. If any part"
+        "Changes realms to match a file, and prints the changes. If any part"
             + " of the file is refused, nothing changes. The file"
             + " contains a realm, a list of realms, or an object with a list 'realms'; separate"
             + " several documents with ---. Anything that the file does not mention is kept.")

@@ -18,9 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code starling publish}. */
-@Command(
-    name = "publish",
-    description = "Publishes an event, and waits until the router has accepted it.")
+@Command(name = "publish", description = "Publishes an event, and reports a refusal.")
 public final class PublishCommand implements Callable<Integer> {
   private final Terminal terminal;
 
