@@ -381,7 +381,7 @@ public final class Replacement implements Callable<Void> {
     for (int i = 0; i < 3; i++) {
       items.writeAt(fleet.hosts.getFirst());
     }
-    Thread.sleep(Duration.ofSeconds(15));
+    Thread.sleep(Duration.ofSeconds(75)); // Idle replicas are trimmed once a minute.
     assertThat(fleet.call(fleet.hosts.getFirst(), "consumer.get", REALM, "billing").toString())
         .contains("disk_lost=1, expired=4");
   }
