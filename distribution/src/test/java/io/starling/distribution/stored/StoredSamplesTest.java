@@ -276,7 +276,8 @@ class StoredSamplesTest {
   private static void compare(
       String path, @Nullable Object before, @Nullable Object after, List<String> differences) {
     if (before instanceof Map<?, ?> dict && after instanceof Map<?, ?> present) {
-      dict.forEach((key, value) -> compare(path + "/" + key, value, present.get(key), differences));
+      dict.forEach(
+          (key, value) -> compare(path + "/" + key, value, valueOf(present, key), differences));
     } else if (before instanceof List<?> list
         && after instanceof List<?> present
         && list.size() <= present.size()) {
@@ -288,6 +289,12 @@ class StoredSamplesTest {
     } else if (!Objects.equals(before, after)) {
       differences.add(path + ": " + before + " has become " + after);
     }
+  }
+
+  /** A durable history omits its {@code time} if that is the default, which the samples show. */
+  private static @Nullable Object valueOf(Map<?, ?> dict, Object key) {
+    boolean hasDefaultTime = Boolean.TRUE.equals(dict.get("durable")) && !dict.containsKey("time");
+    return hasDefaultTime && key.equals("time") ? "7d" : dict.get(key);
   }
 
   private static boolean isAsBefore(@Nullable Object before, @Nullable Object after) {
