@@ -2,19 +2,25 @@ package io.starling.tasks.run;
 
 import io.starling.router.heap.UserTurns;
 import io.starling.router.port.RemoteNode;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Takes this node's requests to the runner, and repeats them while the runner changes.
  *
  * <p>A request first allows only a small reply. Those that need a large one take turns, so that
  * many readers of a large result cannot fill the heap.
+ *
+ * <p>The memory budget bounds the open requests, but an expired one can still wait on a slow link.
+ * So a node gets no further requests while one of its replies is overdue.
  */
 final class Forwarder {
 
@@ -32,12 +38,16 @@ final class Forwarder {
     }
   }
 
+  private record Asked(RemoteNode node, long due) {}
+
   private final RealmContext context;
   private final Election election;
   private final Set<Pending> open = new LinkedHashSet<>();
   private final SequencedSet<Pending> unsent = new LinkedHashSet<>();
   private final UserTurns<Pending> awaitingTurn = new UserTurns<>(it -> userOf(it.request));
   private final Set<Pending> large = new HashSet<>();
+  private final Map<Pending, Asked> unanswered = new HashMap<>();
+  private Set<RemoteNode> overdue = Set.of();
   private boolean isStopping;
 
   Forwarder(RealmContext context, Election election) {
@@ -64,20 +74,25 @@ final class Forwarder {
     boolean mayBeLarge = large.contains(pending);
     if (runner != null) {
       runner.handle(pending.request, mayBeLarge, reply -> answered(pending, reply));
-    } else if (leader != null) {
+    } else if (leader == null) {
+      answered(pending, Reply.NO_RUNNER);
+    } else if (overdue.contains(leader)) {
+      unsent.add(pending);
+    } else {
+      long timeout = pending.request.waitMillis() + PATIENCE_MILLIS;
+      unanswered.put(pending, new Asked(leader, context.machine().uptime() + timeout));
       context
           .machine()
           .ask(
               leader,
               List.of(RealmTasks.REQUEST, pending.request.toValues(), mayBeLarge),
-              pending.request.waitMillis() + PATIENCE_MILLIS,
+              timeout,
               answer -> context.thread().execute(() -> answered(pending, Reply.from(answer))));
-    } else {
-      answered(pending, Reply.NO_RUNNER);
     }
   }
 
   private void answered(Pending pending, Reply reply) {
+    unanswered.remove(pending);
     if (!open.contains(pending)) {
       return;
     }
@@ -130,6 +145,11 @@ final class Forwarder {
   /** Fails the requests whose time has ended. */
   void expire(long uptime) {
     fail(pending -> uptime >= pending.deadline);
+    overdue =
+        unanswered.values().stream()
+            .filter(asked -> uptime >= asked.due)
+            .map(Asked::node)
+            .collect(Collectors.toSet());
   }
 
   /** Fails the waiting followers, which would otherwise delay the node's shutdown. */

@@ -16,6 +16,7 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,25 @@ class RealmTasksTest {
 
     assertThat(application.open()).hasSize(4);
     assertThat(get(ids.getLast())).contains("reason=concurrency");
+  }
+
+  @Test
+  void requestsThatTimeOutDoNotPileUpOnASlowLink() {
+    cluster.startNodes(2);
+    SimulatedNode other = cluster.nodes.get(1 - cluster.nodes.indexOf(cluster.runner()));
+    cluster.ask(other, new Request.Summary());
+    List<Runnable> backlog = new ArrayList<>();
+    other.linkBacklog = backlog;
+    for (int second = 0; second < 40; second++) {
+      other.tasks().submit(cluster.newTask(KEPT, "a", 0, 10), _ -> {});
+      cluster.time.advance(1_000);
+    }
+    assertThat(backlog).hasSizeBetween(10, 12);
+
+    other.linkBacklog = null;
+    backlog.forEach(Runnable::run);
+
+    assertThat(cluster.ask(other, cluster.newTask(KEPT, "a", 0, 10)).error()).isNull();
   }
 
   @Test

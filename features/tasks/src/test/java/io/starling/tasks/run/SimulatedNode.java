@@ -37,6 +37,9 @@ final class SimulatedNode {
   boolean isFenced;
   long freeSpace = Long.MAX_VALUE;
 
+  /** Takes the clients' requests instead of the link. A waiting message has no timeout. */
+  @Nullable List<Runnable> linkBacklog;
+
   SimulatedNode(SimulatedCluster cluster, int tag) {
     this.cluster = cluster;
     this.time = cluster.time;
@@ -172,6 +175,10 @@ final class SimulatedNode {
     @Override
     public void ask(
         RemoteNode peer, List<?> message, long timeoutMillis, Consumer<List<?>> answer) {
+      if (linkBacklog != null && message.getFirst().equals(RealmTasks.REQUEST)) {
+        linkBacklog.add(() -> ask(peer, message, timeoutMillis, answer));
+        return;
+      }
       Question question = new Question(peer, time.millis() + timeoutMillis, answer);
       questions.add(question);
       carry(
