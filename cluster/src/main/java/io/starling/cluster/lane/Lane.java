@@ -18,6 +18,7 @@ import io.starling.cluster.port.Counts;
 import io.starling.cluster.wire.FrameSplitter;
 import io.starling.cluster.wire.LaneReader;
 import io.starling.cluster.wire.WireViolation;
+import io.starling.router.memory.ValueSize;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
@@ -48,8 +49,8 @@ import org.slf4j.LoggerFactory;
  * <p>The other node has acknowledged many of the events that it sends, so a closing lane delivers
  * all of them, including those in its socket. If that takes long, its link ends without it.
  *
- * <p>Threads: confined to its loop, but for {@link #output}, {@link #offer}, {@link #keepsUp} and
- * {@link #flushFrom}.
+ * <p>Threads: confined to its loop, except for {@link #output}, {@link #offer}, {@link #keepsUp}
+ * and {@link #flushFrom}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
 @ChannelHandler.Sharable // Of its own channels.
@@ -344,13 +345,13 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     return output;
   }
 
-  /** Like {@link LaneOutput#offer}. A failed allocation counts as a full queue, if it may. */
+  /** Like {@link LaneOutput#offer}. A failed allocation refuses what a full queue can. */
   public int offer(NodeMessage message, WhenFull whenFull) {
     try {
       return output.offer(message, whenFull);
     } catch (OutOfMemoryError failure) {
-      if (whenFull == WhenFull.PAUSE) {
-        failed(failure); // The other node would wait for the message forever.
+      if (whenFull.exempts(ValueSize.of(message.payload()))) {
+        failed(failure); // Its sender relies on the message, or on the end of the link.
       }
       return LaneOutput.REFUSED;
     }

@@ -96,10 +96,11 @@ public final class LaneOutput {
   /** Like {@link #append}, but returns {@link #REFUSED} if the message's queue is full. */
   synchronized int offer(NodeMessage message, WhenFull whenFull) {
     Payload payload = message.payload();
-    boolean fits =
-        hasRoomForAny(payload.size())
-            || hasRoom(LinkOrder.keyOf(message), ValueSize.of(payload), whenFull)
-            || whenFull.exempts(ValueSize.of(payload));
+    if (hasRoomForAny(payload.size())) {
+      return append(message);
+    }
+    long bytes = ValueSize.of(payload);
+    boolean fits = whenFull.exempts(bytes) || hasRoom(LinkOrder.keyOf(message), bytes, whenFull);
     return fits ? append(message) : REFUSED;
   }
 
@@ -307,6 +308,7 @@ public final class LaneOutput {
       case WAIT -> isBelowRelayShare(key) && hasRoom(key, bytes, WhenFull.FAIL_LAST);
       case SHED -> hasRoomForAny(bytes) || queues.hasRoom(key, bytes, queueBytes);
       case FAIL_CALL -> isIdle || queues.hasRoom(key, bytes, IN_CALL_FACTOR * queueBytes);
+      case SHED_LATE -> isIdle || memory.admitsLate(queues.bytes(key), bytes);
       case FAIL_LAST -> isIdle || memory.admitsToReserve(queues.bytes(key), bytes);
       case PAUSE -> true;
     };

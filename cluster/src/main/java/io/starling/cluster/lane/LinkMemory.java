@@ -55,6 +55,11 @@ public final class LinkMemory {
     return queued + more <= (free + queued) / 4 * 3 || (isSmall(queued + more) && free > -size / 4);
   }
 
+  /** Like {@link #admits}, for a message that may take seven eighths of what the others leave. */
+  boolean admitsLate(long queued, long more) {
+    return queued + more <= (free() + queued) / 8 * 7 || admits(queued, more);
+  }
+
   /** Like {@link #admits}, for a message that may take all that is left, and half the reserve. */
   boolean admitsToReserve(long queued, long more) {
     return more <= free() + size / 8 || admits(queued, more);

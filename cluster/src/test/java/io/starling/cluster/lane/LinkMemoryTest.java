@@ -16,6 +16,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,23 @@ class LinkMemoryTest {
   }
 
   @Test
+  void endlessShortMessagesOutlastResultsAndLeaveMemoryToOtherRealms() {
+    LaneEnd link = stalledLink();
+    fill(link, result(BUSY, 1_000_000), WhenFull.FAIL_CALL);
+    NodeMessage shortMessage = event(BUSY, 80);
+
+    long taken =
+        IntStream.range(0, 500_000)
+            .takeWhile(_ -> takes(link, shortMessage, WhenFull.SHED_LATE))
+            .count();
+    link.lane.flush();
+
+    assertThat(taken).isBetween(30_000L, 100_000L);
+    assertThat(link.wire().isOpen()).isTrue();
+    assertThat(takes(link, event(QUIET, 3_000_000), WhenFull.SHED)).isTrue();
+  }
+
+  @Test
   void relaysGetHalfOfAQueueWhetherOrNotEventsHaveFilledIt() {
     long number = LinkOrder.number(LinkOrder.keyOf(BUSY), 1, 0);
     NodeMessage relayed =
@@ -107,8 +125,9 @@ class LinkMemoryTest {
     assertThat(fill(stalledLink(), result(BUSY, 1_000_000), WhenFull.FAIL_CALL)).isBetween(7, 10);
   }
 
-  @Test
-  void aFailedAllocationClosesTheLinkOnlyIfTheMessageCannotBeRefused() {
+  @ParameterizedTest
+  @EnumSource(names = {"FAIL_LAST", "PAUSE"})
+  void aFailedAllocationClosesTheLinkOnlyIfTheMessageCannotBeRefused(WhenFull whenFull) {
     LaneEnd link = end(limits);
     link.wire()
         .config()
@@ -124,7 +143,7 @@ class LinkMemoryTest {
     assertThat(link.lane.output().unsentEvents()).isZero();
     assertThat(link.wire().isOpen()).isTrue();
 
-    takes(link, result(BUSY, 10), WhenFull.PAUSE);
+    takes(link, result(BUSY, 10), whenFull);
     assertThat(link.wire().isOpen()).isFalse();
   }
 

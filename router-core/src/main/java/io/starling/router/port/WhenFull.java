@@ -1,5 +1,7 @@
 package io.starling.router.port;
 
+import io.starling.wamp.message.Payload;
+
 /**
  * What the sender of a message does when its realm's queue for another node is full. This also
  * decides when the queue counts as full: the cheaper a refusal, the earlier it comes. A refusal is
@@ -12,6 +14,12 @@ public enum WhenFull {
   SHED(0),
   /** The open call that the message belongs to fails, at four times that size. */
   FAIL_CALL(WhenFull.SHORT_BYTES),
+  /**
+   * A short message is dropped, or its call fails, when its queue has nearly all memory that the
+   * other queues leave. This is for a source that never pauses, and whose messages matter more than
+   * events.
+   */
+  SHED_LATE(0),
   /** A request fails, or an event is dropped, only when the links' memory and reserve are gone. */
   FAIL_LAST(WhenFull.SHORT_BYTES),
   /** The source pauses by itself; see {@link RemoteNode#sendPaced}. */
@@ -24,6 +32,14 @@ public enum WhenFull {
 
   WhenFull(long exemptBytes) {
     this.exemptBytes = exemptBytes;
+  }
+
+  /**
+   * Returns the choice for a result or a chunk. A call can have any number of short ones, so only
+   * its last one is exempt.
+   */
+  public static WhenFull inCall(Payload payload, boolean hasMore) {
+    return hasMore && FAIL_CALL.exempts(payload.size()) ? SHED_LATE : FAIL_CALL;
   }
 
   /** Returns whether even a full queue takes a payload of this size. */

@@ -166,7 +166,8 @@ final class SimulatedLink implements RemoteNode {
       case WAIT -> lane.bytes() <= network.laneBytes() / 2;
       case SHED -> lane.bytes() + bytes <= network.laneBytes();
       case FAIL_CALL -> bytes <= network.inCallBytes();
-      case FAIL_LAST, PAUSE -> true;
+      case SHED_LATE, FAIL_LAST, PAUSE ->
+          whenFull.exempts(bytes) || lane.bytes() + bytes <= network.memoryBytes();
     };
   }
 

@@ -32,6 +32,7 @@ public final class SimulatedNetwork {
   private long laneBytes = Long.MAX_VALUE;
   private @Nullable Predicate<NodeMessage> overloaded;
   private long inCallBytes = Long.MAX_VALUE;
+  private long memoryBytes = Long.MAX_VALUE;
 
   SimulatedNetwork(RandomGenerator random) {
     this.random = random;
@@ -193,6 +194,15 @@ public final class SimulatedNetwork {
   /** Limits the payload of the messages within an open call. */
   public void setInCallBytes(long bytes) {
     inCallBytes = bytes;
+  }
+
+  /** Sets how many bytes of payloads a lane holds before it refuses even requests. */
+  public void setMemoryBytes(long bytes) {
+    memoryBytes = bytes;
+  }
+
+  long memoryBytes() {
+    return memoryBytes;
   }
 
   long inCallBytes() {
