@@ -153,7 +153,8 @@ public final class CallsFromNodes {
           case Answer.Failure(Error error) ->
               new Failed(call.number, error.details(), error.error(), error.payload());
         };
-    if (!call.node.send(loop.index(), message, WhenFull.FAIL_CALL)) {
+    if (!call.node.send(
+        loop.index(), message, WhenFull.inCall(answer.payload(), answer.progress()))) {
       if (answer.progress()) {
         release(call, interrupt(call));
       }
@@ -161,7 +162,7 @@ public final class CallsFromNodes {
     }
   }
 
-  /** The arguments return with the rejection, so without room for them no other callee is asked. */
+  /** The arguments return with a rejection. Without room for them, the call gets an error. */
   private void reject(RemoteNode from, Offered offer, Rejection reason) {
     Rejected message = new Rejected(offer.call(), reason, offer.payload());
     if (!from.send(loop.index(), message, WhenFull.FAIL_CALL)) {

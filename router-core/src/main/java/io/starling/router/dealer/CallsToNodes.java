@@ -109,7 +109,8 @@ public final class CallsToNodes {
   boolean next(PendingCall call, RemoteCallee callee, Chunk chunk) {
     Continued message =
         new Continued(call.invocation, callee.session(), chunk.more(), chunk.payload());
-    boolean isSent = callee.node.send(loop.index(), message, WhenFull.FAIL_CALL);
+    boolean isSent =
+        callee.node.send(loop.index(), message, WhenFull.inCall(chunk.payload(), chunk.more()));
     chunk.payload().release();
     return isSent;
   }
