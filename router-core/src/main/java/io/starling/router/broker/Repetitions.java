@@ -29,7 +29,7 @@ final class Repetitions extends Timer {
   }
 
   void addTo(MetaProcedures procedures) {
-    others = name -> procedures.requests().tell(loop.nodes().nodes(), name);
+    others = name -> procedures.requests().tellOrDrop(loop.nodes().nodes(), name);
     procedures.serve(
         PublicationName.class,
         (announced, _, reply) -> {
@@ -74,7 +74,8 @@ final class Repetitions extends Timer {
 
   /**
    * Tells other nodes of a publication that is safe: a repetition there is answered as if it were
-   * the first one, also when this node is lost.
+   * the first one, even if this node is lost. A node whose queue is full misses the id, but the
+   * replicas of a durable event learn it from the event.
    */
   void tellOthers(Name name, long publication) {
     if (!loop.nodes().nodes().isEmpty()) {

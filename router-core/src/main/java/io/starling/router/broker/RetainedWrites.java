@@ -49,6 +49,9 @@ public final class RetainedWrites {
 
   private static final Duration DISK_TIME = Duration.ofSeconds(8);
 
+  /** Holding visits all recent tombstones, which is too much work for each removal. */
+  private static final Duration HOLD_INTERVAL = Duration.ofSeconds(1);
+
   /** One confirmation is enough. Asking two nodes avoids waiting for one that is frozen. */
   private static final int REPLICAS_ASKED = 2;
 
@@ -61,6 +64,7 @@ public final class RetainedWrites {
   private final Histories histories;
   private final RetainedSyncs syncs;
   private @Nullable MetaProcedures procedures;
+  private @Nullable Long heldAt;
 
   RetainedWrites(Loop loop, Uri clusterName, RetainedEvents retained, Histories histories) {
     this.loop = loop;
@@ -243,7 +247,17 @@ public final class RetainedWrites {
   void remove(Publication publication) {
     Change change = change(publication);
     retained.put(Change.removal(change.topic(), change.stamp(), change.revision()), loop.now());
-    requests().tell(loop.nodes().nodes(), removal(change));
+    if (!requests().tellOrDrop(loop.nodes().nodes(), removal(change))) {
+      holdTombstones();
+    }
+  }
+
+  /** A node that has missed a removal needs its tombstone, as if its link had ended. */
+  private void holdTombstones() {
+    if (heldAt == null || loop.now() - heldAt >= HOLD_INTERVAL.toNanos()) {
+      heldAt = loop.now();
+      retained.holdTombstones(loop.nodes(), loop.now());
+    }
   }
 
   /** Retains a publication on all nodes without delivering it, unless it is already retained. */
@@ -362,6 +376,7 @@ public final class RetainedWrites {
             replies -> then.accept(Boolean.TRUE.equals(replies.getFirst().result())));
   }
 
+  /** The confirmation relies on it, so it is never dropped. Only nodes with room are replicas. */
   private void sendRemoval(RemoteNode node, Change change) {
     requests().tell(List.of(node), removal(change));
   }

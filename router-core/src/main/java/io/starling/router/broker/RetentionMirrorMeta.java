@@ -149,14 +149,18 @@ final class RetentionMirrorMeta {
   private void withdraw(MetaCall call, List<Uri> topics, long stamp, MetaProcedures procedures) {
     long source = call.id(1);
     long cleared = 0;
+    boolean areAllTold = true;
     for (Uri topic : topics) {
       if (find(call, MatchPolicy.EXACT, topic, _ -> true).stream()
           .anyMatch(event -> cameFrom(event, source))) {
 
         cleared += retained.clear(MatchPolicy.EXACT, topic, stamp, call.loop().now());
         var request = new ClearRetained(topic, new ClearRetained.Options(null, null, null), stamp);
-        procedures.requests().tell(call.loop().nodes().nodes(), request);
+        areAllTold &= procedures.requests().tellOrDrop(call.loop().nodes().nodes(), request);
       }
+    }
+    if (!areAllTold) {
+      retained.holdTombstones(call.loop().nodes(), call.loop().now());
     }
     call.result(cleared);
   }

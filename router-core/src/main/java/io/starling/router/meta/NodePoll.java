@@ -56,14 +56,8 @@ final class NodePoll {
               @Override
               public void result(Payload payload) {
                 Object mine = first(call.read(payload));
-                questions.<List<@Nullable Object>>askWithin(
-                    NodeRequests.REPLY_TIME,
-                    others,
-                    realm,
-                    procedure,
-                    arguments,
-                    result -> result,
-                    replies -> finish(fold, mine, replies));
+                questions.forward(
+                    others, realm, procedure, arguments, replies -> finish(fold, mine, replies));
               }
             }));
   }
@@ -105,14 +99,7 @@ final class NodePoll {
   }
 
   private void askThere(List<RemoteNode> there) {
-    questions.<List<@Nullable Object>>askWithin(
-        NodeRequests.REPLY_TIME,
-        there,
-        realm,
-        procedure,
-        arguments,
-        result -> result,
-        this::finish);
+    questions.forward(there, realm, procedure, arguments, this::finish);
   }
 
   private void finish(List<Reply<List<@Nullable Object>>> replies) {

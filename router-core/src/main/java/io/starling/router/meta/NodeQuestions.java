@@ -22,7 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The questions of this loop that other nodes have not answered yet. A node that takes too long
- * counts as silent, and so does one whose answer cannot be read, so every question ends.
+ * counts as silent, and so does one whose answer cannot be read, so every question ends. A question
+ * that a full queue refuses is like a lost one: it ends when its time is up, so that a caller that
+ * asks again does not spin.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -188,7 +190,20 @@ public final class NodeQuestions {
       Payload arguments,
       Reader<T> reader,
       Consumer<List<Reply<T>>> then) {
-    send(newQuestion(nodes, realm, procedure, reader, then), realm, arguments, time);
+    Question<T> question = newQuestion(nodes, realm, procedure, reader, then);
+    send(question, realm, arguments, time, WhenFull.FAIL_LAST);
+  }
+
+  /** Like {@link #askWithin}, for a client's call. Clients can make any number of short ones. */
+  void forward(
+      List<RemoteNode> nodes,
+      Uri realm,
+      Uri procedure,
+      Payload arguments,
+      Consumer<List<Reply<List<@Nullable Object>>>> then) {
+    Question<?> question =
+        this.<List<@Nullable Object>>newQuestion(nodes, realm, procedure, result -> result, then);
+    send(question, realm, arguments, NodeRequests.REPLY_TIME, WhenFull.SHED_LATE);
   }
 
   /** Like {@link #askWithin}, but the time that messages wait on a link does not count. */
@@ -203,7 +218,7 @@ public final class NodeQuestions {
     Question<T> question = newQuestion(nodes, realm, procedure, reader, then);
     Duration rest = time.minus(USUAL_REPLY_TIME);
     question.onLate = node -> whenOverdue(node, realm, rest, () -> question.isSilent(node));
-    send(question, realm, arguments, USUAL_REPLY_TIME);
+    send(question, realm, arguments, USUAL_REPLY_TIME, WhenFull.FAIL_LAST);
   }
 
   /** Starts a {@link ReplyDeadline} for the messages that this loop has sent in a realm. */
@@ -221,25 +236,29 @@ public final class NodeQuestions {
     return new Question<>(numbers.next(realm, loop.index()), procedure, nodes, reader, then);
   }
 
-  private void send(Question<?> question, Uri realm, Payload arguments, Duration untilLate) {
+  private void send(
+      Question<?> question, Uri realm, Payload arguments, Duration untilLate, WhenFull whenFull) {
     open.put(question.number, question);
     loop.timers().schedule(question, loop.now() + untilLate.toNanos());
     Asked message = new Asked(question.number, realm, question.procedure, arguments);
     for (RemoteNode node : List.copyOf(question.missing)) {
-      if (!node.isReachable() || !node.send(loop.index(), message, WhenFull.FAIL_LAST)) {
+      if (node.isReachable()) {
+        boolean _ = node.send(loop.index(), message, whenFull);
+      } else {
         question.isSilent(node);
       }
     }
   }
 
-  /** Tells nodes something, and ignores any answer. The caller bounds what it has in flight. */
-  public void tell(List<RemoteNode> nodes, Uri realm, Uri procedure, Payload arguments) {
+  /** Tells nodes something, and ignores any answer. Returns false if a queue has refused it. */
+  public boolean tell(
+      List<RemoteNode> nodes, Uri realm, Uri procedure, Payload arguments, WhenFull whenFull) {
     Asked message = new Asked(loop.index(), realm, procedure, arguments); // The number of none.
+    boolean isTaken = true;
     for (RemoteNode node : nodes) {
-      if (node.isReachable()) {
-        node.sendPaced(loop.index(), message);
-      }
+      isTaken &= !node.isReachable() || node.send(loop.index(), message, whenFull);
     }
+    return isTaken;
   }
 
   /** Takes the answer of a node. */

@@ -2,6 +2,7 @@ package io.starling.router.meta;
 
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import io.starling.router.protocol.NodeRequest;
 import io.starling.router.protocol.RecordCodec;
 import io.starling.router.protocol.RequestType;
@@ -82,10 +83,18 @@ public record NodeRequests(NodeQuestions questions, Uri realm, Duration patience
     return args -> (R) RecordCodec.decode(type.reply(), args, Map.of());
   }
 
-  /** Sends a request, and ignores any reply. */
+  /** Sends a request that needs no reply. The caller bounds what it has in flight. */
   public void tell(List<RemoteNode> nodes, NodeRequest<?> request) {
-    if (!nodes.isEmpty()) {
-      questions.tell(nodes, realm, request.procedure(), request.payload());
-    }
+    tell(nodes, request, WhenFull.PAUSE);
+  }
+
+  /** Like {@link #tell}, for a source that never pauses. Returns false if a node misses it. */
+  public boolean tellOrDrop(List<RemoteNode> nodes, NodeRequest<?> request) {
+    return tell(nodes, request, WhenFull.SHED_LATE);
+  }
+
+  private boolean tell(List<RemoteNode> nodes, NodeRequest<?> request, WhenFull whenFull) {
+    return nodes.isEmpty()
+        || questions.tell(nodes, realm, request.procedure(), request.payload(), whenFull);
   }
 }

@@ -5,6 +5,7 @@ import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.NodeChannel;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class NodeChannels {
       @Override
       public void send(RemoteNode node, Uri realm, List<?> values) {
         Payload payload = Payload.of(values, Map.of());
-        post(() -> requests.questions().tell(List.of(node), realm, name, payload));
+        post(() -> requests.questions().tell(List.of(node), realm, name, payload, WhenFull.PAUSE));
       }
 
       @Override
