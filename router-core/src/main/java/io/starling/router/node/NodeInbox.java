@@ -12,6 +12,7 @@ import io.starling.router.meta.NodeRequests;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.RequestTable;
 import io.starling.router.port.ClusterNames;
+import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Accepted;
 import io.starling.router.port.NodeMessage.Asked;
@@ -291,7 +292,7 @@ public final class NodeInbox {
   }
 
   private void reply(RemoteNode to, Replied reply) {
-    if (!to.send(loop.index(), reply, WhenFull.FAIL_LAST)) {
+    if (!LinkOrder.isIgnored(reply) && !to.send(loop.index(), reply, WhenFull.FAIL_LAST)) {
       to.sendPaced(loop.index(), new Replied(reply.question(), WampUris.UNAVAILABLE, NO_ROOM));
     }
   }

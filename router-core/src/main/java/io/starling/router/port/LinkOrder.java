@@ -85,8 +85,8 @@ public final class LinkOrder {
     return asked.procedure().equals(FLUSH_URI) && asked.realm().text().isEmpty();
   }
 
-  /** A request that expects no reply has only its loop as its number. */
-  private static boolean isIgnored(Replied reply) {
+  /** Returns whether a reply's request expects none. Such a request has its loop as its number. */
+  public static boolean isIgnored(Replied reply) {
     return reply.question() == loopOf(reply.question());
   }
 
