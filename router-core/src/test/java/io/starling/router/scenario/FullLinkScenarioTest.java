@@ -30,9 +30,22 @@ class FullLinkScenarioTest extends ScriptedTest {
     return scenario().cluster().network();
   }
 
+  /** Collects what a node sends from now on. */
+  private List<NodeMessage> sentBy(int node) {
+    List<NodeMessage> sent = new ArrayList<>();
+    network()
+        .distort(
+            node,
+            message -> {
+              sent.add(message);
+              return message;
+            });
+    return sent;
+  }
+
   private void playWithLargeText(String script) {
     network().setInCallBytes(100);
-    play(CALLEE_B + script.replace("text", "x".repeat(200)));
+    play(CALLEE_B + script.replace("text", "x".repeat(600)));
   }
 
   @Test
@@ -73,6 +86,185 @@ class FullLinkScenarioTest extends ScriptedTest {
         A -> [48, 1, {'progress': true}, 'com.proc', ['text']]
         A <- [8, 48, 1, {}, 'wamp.error.network_failure', ...]
         B <- [69, 1, {'mode': 'killnowait', ...}]
+        """);
+  }
+
+  @Test
+  void aParkedChunkThatDoesNotFitEndsItsCall() {
+    play(CALLEE_B);
+    network().setInCallBytes(100);
+    network().hold(1, 0);
+    play(
+        """
+        A -> [48, 1, {'progress': true}, 'com.proc', [1]]
+        B <- [68, 1, $reg, {'progress': true}, [1]]
+        A -> [48, 1, {'progress': true}, 'com.proc', ['%s']]
+        A -> [48, 1, {}, 'com.proc', [3]]
+        A <- nothing
+        """
+            .formatted("x".repeat(600)));
+    network().release(1, 0);
+    play(
+        """
+        A <- [8, 48, 1, {}, 'wamp.error.network_failure', ...]
+        B <- [69, 1, {'mode': 'killnowait', ...}]
+        B <- nothing
+        """);
+  }
+
+  @Test
+  void aRejectionWhoseArgumentsDoNotFitFailsItsCall() {
+    network().setOverloaded(_ -> true);
+    playWithLargeText(
+        """
+        A -> [48, 1, {}, 'com.proc', ['text']]
+        A <- [8, 48, 1, {}, 'wamp.error.no_available_callee', ...]
+        B <- nothing
+        """);
+  }
+
+  @Test
+  void shortProgressiveResultsCannotFillTheMemory() {
+    network().setMemoryBytes(0);
+    play(
+        CALLEE_B
+            + """
+            A -> [48, 1, {'receive_progress': true}, 'com.proc']
+            B <- [68, 1, $reg, {'receive_progress': true}]
+            B -> [70, 1, {'progress': true}, [1]]
+            A <- [8, 48, 1, {}, 'wamp.error.network_failure', ...]
+            B <- [69, 1, {'mode': 'killnowait', ...}]
+            """);
+  }
+
+  @Test
+  void shortChunksCannotFillTheMemory() {
+    network().setMemoryBytes(0);
+    play(
+        CALLEE_B
+            + """
+            A -> [48, 1, {'progress': true}, 'com.proc', [1]]
+            B <- [68, 1, $reg, {'progress': true}, [1]]
+            A -> [48, 1, {'progress': true}, 'com.proc', [2]]
+            A <- [8, 48, 1, {}, 'wamp.error.network_failure', ...]
+            B <- [69, 1, {'mode': 'killnowait', ...}]
+            """);
+  }
+
+  @Test
+  void theIdsOfAFastPublisherCannotFillTheMemory() {
+    play("A joins realm1 as ann/user");
+    List<NodeMessage> sent = sentBy(0);
+    network().setMemoryBytes(1_000);
+    network().hold(0, 1);
+
+    for (int id = 1; id <= 100; id++) {
+      play(
+          """
+          A -> [16, %1$d, {'acknowledge': true, 'x_id': %1$d}, 'com.topic']
+          A <- [17, %1$d, *]
+          """
+              .formatted(id));
+    }
+
+    assertThat(sent).as("all for node 3, and a few for node 2").hasSizeBetween(101, 150);
+    network().release(0, 1);
+  }
+
+  @Test
+  void anIdStillPassesAQueueThatDropsEventsAndResults() {
+    play(
+        """
+        A joins realm1 as ann/user
+        B joins realm1 as ann/user
+        """);
+    List<NodeMessage> replies = sentBy(1);
+    network().setLaneBytes(0);
+    network().setInCallBytes(0);
+    play(
+        """
+        A -> [16, 1, {'acknowledge': true, 'x_id': 7}, 'com.topic']
+        A <- [17, 1, $first]
+        """);
+    assertThat(replies).isEmpty();
+    play(
+        """
+        B -> [16, 1, {'acknowledge': true, 'x_id': 7}, 'com.topic']
+        B <- [17, 1, $first]
+        """);
+  }
+
+  @Test
+  void aRemovalThatDoesNotFitArrivesWithTheNextComparison() {
+    play(
+        """
+        A joins
+        B joins
+        A -> [16, 1, {'retain': true}, 'com.a', [1]]
+        """);
+    List<NodeMessage> sent = sentBy(0);
+    network().setMemoryBytes(0);
+    play("A -> [16, 2, {'retain': true, 'x_retained_remove': true}, 'com.a']");
+    assertThat(sent).isEmpty();
+
+    network().setMemoryBytes(Long.MAX_VALUE);
+    play("after 10 ms");
+    network().compare();
+    play(
+        """
+        after 10 ms
+        B -> [32, 1, {'get_retained': true}, 'com.a']
+        B <- [33, 1, *]
+        B <- nothing
+        """);
+  }
+
+  @Test
+  void aQuestionThatDoesNotFitDoesNotMeanThatASessionIsAbsent() {
+    play(CALLEE_B);
+    network().setMemoryBytes(0);
+    play(
+        """
+        A -> [48, 1, {}, 'wamp.session.get', [$B]]
+        after 2100 ms
+        A <- [8, 48, 1, {}, 'wamp.error.network_failure', ...]
+        """);
+  }
+
+  @Test
+  void aReplyThatDoesNotFitBecomesATemporaryError() {
+    play("A joins\nB joins realm1 as %s/user".formatted("b".repeat(200)));
+    network().setMemoryBytes(200);
+    play(
+        """
+        A -> [48, 1, {}, 'wamp.session.get', [$B]]
+        A <- [8, 48, 1, {}, 'wamp.error.unavailable', ...]
+        """);
+  }
+
+  @Test
+  void aTestamentThatDoesNotFitReachesAGuardianLater() {
+    play(
+        """
+        A joins
+        B joins
+        A -> [32, 1, {}, 'com.will']
+        A <- [33, 1, $will]
+        """);
+    network().setMemoryBytes(0);
+    play(
+        """
+        B -> [48, 1, {}, 'wamp.session.add_testament', ['com.will', ['%s'], {}]]
+        B <- [50, 1, {}]
+        """
+            .formatted("x".repeat(600)));
+    network().setMemoryBytes(Long.MAX_VALUE);
+    play(
+        """
+        after 2100 ms
+        node 2 dies
+        node 2 is dead
+        A <- [36, $will, *, {}, [*]]
         """);
   }
 
