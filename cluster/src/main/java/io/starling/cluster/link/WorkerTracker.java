@@ -24,16 +24,17 @@ final class WorkerTracker {
   private final LocalNode localNode;
   private final MemberListener listener;
 
-  /** Whether each member was leaving, as last known. A broken link alone must not move any work. */
-  private final Map<UUID, Boolean> isLeaving = new HashMap<>();
-
-  /** The members whose disks had no room at their last report. */
-  private final Set<UUID> withoutRoom = new HashSet<>();
-
   /**
-   * The members that ignore disks. While one is up, all must, or they would choose other owners.
+   * What a member has last reported.
+   *
+   * @param ignoresDisks while such a member is up, all must, or they would choose other owners
    */
-  private final Set<UUID> ignoringDisks = new HashSet<>();
+  private record Condition(boolean isLeaving, boolean hasRoom, boolean ignoresDisks) {
+    static final Condition USUAL = new Condition(false, true, false);
+  }
+
+  /** It outlasts a link, because a broken link alone must not move any work. */
+  private final Map<UUID, Condition> conditions = new HashMap<>();
 
   private @Nullable Workers reported;
 
@@ -43,25 +44,28 @@ final class WorkerTracker {
   }
 
   void update(List<ClusterMember> members, List<NodeLink> links) {
-    Set<UUID> ids = members.stream().map(ClusterMember::id).collect(Collectors.toSet());
-    isLeaving.keySet().retainAll(ids);
-    withoutRoom.retainAll(ids);
-    ignoringDisks.retainAll(ids);
+    conditions
+        .keySet()
+        .retainAll(members.stream().map(ClusterMember::id).collect(Collectors.toSet()));
     links.forEach(this::note);
-    Set<String> full = new HashSet<>();
-    boolean ignoresDisks = false;
     Set<String> all = new HashSet<>();
     Set<String> leaving = new HashSet<>();
+    Set<String> full = new HashSet<>();
+    boolean ignoresDisks = false;
     for (ClusterMember member : members) {
       if (member.self() || member.up()) {
+        Condition condition =
+            member.self()
+                ? new Condition(localNode.isLeaving(), localNode.hasRoom(), false)
+                : conditionOf(member.id());
         all.add(member.name());
-        ignoresDisks |= ignoringDisks.contains(member.id());
-        if (member.self() ? !localNode.hasRoom() : withoutRoom.contains(member.id())) {
-          full.add(member.name());
-        }
-        if (isLeaving.getOrDefault(member.id(), member.self() && localNode.isLeaving())) {
+        if (condition.isLeaving) {
           leaving.add(member.name());
         }
+        if (!condition.hasRoom) {
+          full.add(member.name());
+        }
+        ignoresDisks |= condition.ignoresDisks;
       }
     }
     Workers workers = new Workers(all, leaving, ignoresDisks ? Set.of() : full);
@@ -73,19 +77,16 @@ final class WorkerTracker {
 
   private void note(NodeLink link) {
     UUID id = link.peer().node().id();
-    isLeaving.put(id, link.state() == State.LEAVING);
-    include(ignoringDisks, id, !DiskState.CAPABILITY.isIn(link.peer().versions().max()));
     DiskState disk = link.diskState();
-    if (disk != null) {
-      include(withoutRoom, id, !disk.hasRoom());
-    }
+    conditions.put(
+        id,
+        new Condition(
+            link.state() == State.LEAVING,
+            disk == null ? conditionOf(id).hasRoom : disk.hasRoom(),
+            !DiskState.CAPABILITY.isIn(link.peer().versions().max())));
   }
 
-  private static void include(Set<UUID> members, UUID id, boolean isIncluded) {
-    if (isIncluded) {
-      members.add(id);
-    } else {
-      members.remove(id);
-    }
+  private Condition conditionOf(UUID member) {
+    return conditions.getOrDefault(member, Condition.USUAL);
   }
 }
