@@ -153,7 +153,7 @@ class BackupRestoreTest {
   }
 
   @Test
-  void aRestoreThatSkipsADocumentFails() {
+  void aRestoreSkipsADocumentThatWouldDiscardEventsAndFails() {
     admin("history.set", Map.of("uri", "sold.", "match", "prefix", "durable", true));
     done("consumer create shop billing sold.books bill");
     done("backup create noon");
@@ -168,6 +168,32 @@ class BackupRestoreTest {
         .contains("billing of shop was not restored", "incomplete")
         .containsPattern("add +user +ann");
     assertThat(done("backup restore noon --force")).contains("billing");
+  }
+
+  @Test
+  void aRefusedDocumentStopsARestoreUnlessItIsForced() {
+    admin("policy.load", Map.of("name", "mail", "uri", "mail", "durable", true));
+    done("backup create noon");
+    admin("policy.delete", "mail");
+    admin("policy.load", Map.of("name", "post", "uri", "mail", "durable", true));
+    admin("user.delete", "ann");
+    admin("history.set", Map.of("uri", "sold", "durable", true));
+    node.join("shop", Authentication.password("eve", "evesecret"))
+        .publish(PublishRequest.to("sold"))
+        .join();
+    String before = done("export shop --secrets");
+
+    String refusal = run("backup restore noon");
+
+    assertThat(refusal)
+        .startsWith("1 ")
+        .contains("nothing was changed", "mail of shop", "--force", "history exact sold");
+    assertThat(run("backup restore noon --dry-run")).isEqualTo(refusal);
+    assertThat(done("export shop --secrets")).isEqualTo(before);
+    assertThat(run("backup restore noon --force"))
+        .startsWith("1 ")
+        .contains("mail of shop was not restored")
+        .containsPattern("add +user +ann");
   }
 
   @Test

@@ -96,7 +96,10 @@ final class BackupCommand {
           @Nullable String user,
       @Option(names = "--dry-run", description = "Prints the changes, but changes nothing.")
           boolean dryRun,
-      @Option(names = "--force", description = "Restores even if that discards waiting data.")
+      @Option(
+              names = "--force",
+              description =
+                  "Restores even if that discards waiting data, or skips refused documents.")
           boolean force,
       @Option(names = "--yes", description = ChangeList.YES) boolean yes,
       @Parameters(paramLabel = "NAME") String name) {

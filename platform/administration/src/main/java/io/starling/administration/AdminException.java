@@ -8,6 +8,7 @@ public final class AdminException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final String code;
+  private final boolean needsForce;
 
   /**
    * Makes one.
@@ -16,8 +17,18 @@ public final class AdminException extends RuntimeException {
    * @param text for people, without secrets
    */
   public AdminException(String code, String text) {
+    this(code, text, false);
+  }
+
+  private AdminException(String code, String text, boolean needsForce) {
     super(text, null, false, false);
     this.code = code;
+    this.needsForce = needsForce;
+  }
+
+  /** Returns the refusal of a document that the keyword {@code force} would let pass. */
+  public static AdminException unforced(String text) {
+    return new AdminException(INVALID_ARGUMENT, text, true);
   }
 
   /** Returns the refusal of an argument. */
@@ -56,6 +67,10 @@ public final class AdminException extends RuntimeException {
     return code;
   }
 
+  boolean needsForce() {
+    return needsForce;
+  }
+
   boolean isAboutMissingObject() {
     return code.startsWith("no_such_") || code.equals("not_found");
   }
@@ -66,11 +81,11 @@ public final class AdminException extends RuntimeException {
 
   /** Returns the same error, with another message. */
   public AdminException reworded(String text) {
-    return new AdminException(code, text);
+    return new AdminException(code, text, needsForce);
   }
 
   /** Returns the same error, with a message that starts with the item that it is about. */
   public AdminException about(String item) {
-    return new AdminException(code, item + ": " + text());
+    return reworded(item + ": " + text());
   }
 }

@@ -21,8 +21,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -186,17 +188,50 @@ final class BackupProcedures {
     entries.keySet().removeIf(key -> !wanted.isEmpty() && !wanted.contains(key.realm()));
     Restore restore = new Restore(context, call, entries, backup.created(), user);
     call.record("backup", asked);
+    entries.keySet().removeIf(key -> !restore.includesDocumentsOf(key.realm()));
+    List<ArchivedDocument> documents = sections.in(entries);
+    List<RealmDifference> differences = restore.compare(context.directory());
+    LossGuard.Losses losses = guard.lossesOf(differences);
+    if (!documents.isEmpty() && !call.flagKeyword("force")) {
+      requireLoadable(call, differences, documents, losses);
+    }
     ApplyPreview preview = new ApplyPreview(context.directory());
-    List<Map<String, String>> items = new ArrayList<>(run(call, restore, preview.directory()));
+    List<Map<String, String>> items =
+        new ArrayList<>(run(call, restore, losses, preview.directory()));
     if (backup.hasEvents() && items.stream().anyMatch(BackupProcedures::addsHolderOfEvents)) {
       call.warn(
           "events were not restored; to restore them, run 'starling backup load' on a stopped"
               + " node");
     }
-    entries.keySet().removeIf(key -> !restore.includesDocumentsOf(key.realm()));
     ApplyPreview restored = call.isPreview() ? preview : new ApplyPreview(context.directory());
-    items.addAll(sections.restore(restored, call, entries));
+    documents.forEach(document -> items.addAll(document.restore(restored, call)));
     return context.uploads().first(call.call().session(), items, Pages.limit(call));
+  }
+
+  /**
+   * Refuses a restore with a document that cannot be loaded. A document that only needs force is
+   * skipped instead, so that an operator gets the realms back without losing its waiting events.
+   */
+  private void requireLoadable(
+      AdminCall call,
+      List<RealmDifference> differences,
+      List<ArchivedDocument> documents,
+      LossGuard.Losses losses) {
+    ApplyPreview preview = new ApplyPreview(context.directory());
+    Consumer<SecurityDirectory> change = draft -> differences.forEach(it -> it.apply(draft));
+    context.changes().checkRoom(preview.directory(), preview.storeGrowth(), change);
+    change.accept(preview.directory());
+    List<AdminException> refusals =
+        documents.stream().map(it -> it.rehearse(preview, call)).filter(Objects::nonNull).toList();
+    if (refusals.stream().allMatch(AdminException::needsForce)) {
+      return;
+    }
+    List<String> discarded = losses.descriptions();
+    throw AdminException.invalid(
+        "nothing was changed, because documents are refused: "
+            + PartialDocument.some(refusals.stream().map(AdminException::text).toList())
+            + ". --force restores everything else"
+            + (discarded.isEmpty() ? "" : ", and discards " + PartialDocument.some(discarded)));
   }
 
   private static boolean addsHolderOfEvents(Map<String, String> item) {
@@ -204,8 +239,8 @@ final class BackupProcedures {
         && Set.of("realm", "history").contains(item.get("kind"));
   }
 
-  private List<Map<String, String>> run(AdminCall call, Restore restore, SecurityDirectory draft) {
-    LossGuard.Losses losses = guard.lossesOf(restore.compare(context.directory()));
+  private List<Map<String, String>> run(
+      AdminCall call, Restore restore, LossGuard.Losses losses, SecurityDirectory draft) {
     if (call.isPreview()) {
       losses.warnInPreview(call);
       List<Map<String, String>> items = restore.apply(draft);

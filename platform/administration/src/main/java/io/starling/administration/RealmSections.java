@@ -3,7 +3,6 @@ package io.starling.administration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.security.directory.Realm;
-import io.starling.security.durable.QuotaExceeded;
 import io.starling.store.Cell;
 import io.starling.store.Key;
 import io.starling.wamp.uri.Uri;
@@ -94,44 +93,19 @@ final class RealmSections {
     return differences;
   }
 
-  /**
-   * Loads the documents of a backup, one by one, into realms that have been restored. A refused
-   * document is a warning. Newer documents stay. A preview only compares.
-   */
-  List<Map<String, String>> restore(
-      ApplyPreview preview, AdminCall call, Map<Key, Map<String, byte[]>> entries) {
-    List<Map<String, String>> items = new ArrayList<>();
+  /** Returns the documents among a backup's entries, in the order in which they are loaded. */
+  List<ArchivedDocument> in(Map<Key, Map<String, byte[]>> entries) {
+    List<ArchivedDocument> documents = new ArrayList<>();
     for (RealmSection section : all) {
       entries.forEach(
           (key, fields) -> {
             byte[] value = fields.get(Cell.WHOLE);
             if (value != null && key.type().equals(section.storeType())) {
-              items.addAll(restore(preview, call, section, key, new String(value, UTF_8)));
+              documents.add(new ArchivedDocument(section, key, new String(value, UTF_8)));
             }
           });
     }
-    return items;
-  }
-
-  private static List<Map<String, String>> restore(
-      ApplyPreview preview, AdminCall call, RealmSection section, Key key, String value) {
-    Uri realm = Uri.of(key.realm());
-    try {
-      RealmSection.Difference difference =
-          preview.compare(section, call, realm, List.of(section.read(realm, key.id(), value)));
-      if (!call.isPreview()) {
-        difference.apply().run();
-      }
-      return difference.items().stream().map(item -> inRealm(key.realm(), item)).toList();
-    } catch (IllegalArgumentException | AdminException | QuotaExceeded refused) {
-      call.warnOfRefusal(
-          key.id()
-              + " of "
-              + realm
-              + (call.isPreview() ? " would not be restored: " : " was not restored: ")
-              + refused.getMessage());
-      return List.of();
-    }
+    return documents;
   }
 
   /** Returns a row of a difference with its realm in front. */

@@ -174,7 +174,7 @@ final class DocumentSection<T> implements RealmSection {
       Document<T> document = edit.document();
       String objection = edit.objection();
       if (objection != null && !edit.request().isForced()) {
-        throw AdminException.invalid(kind.noun() + " " + document.id() + ": " + objection);
+        throw AdminException.unforced(kind.noun() + " " + document.id() + ": " + objection);
       }
     }
     Map<Uri, Long> growth = new HashMap<>();
