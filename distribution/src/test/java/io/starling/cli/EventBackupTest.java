@@ -3,6 +3,7 @@ package io.starling.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.starling.cli.testing.CommandRun;
 import io.starling.client.CallRequest;
@@ -138,7 +139,10 @@ class EventBackupTest {
       CommandRun loaded = load(folder.resolve("a/backups/partial"), c);
 
       assertThat(created.code()).isEqualTo(ExitCode.FAILED);
-      assertThat(created.err()).contains("is incomplete", "com.single").doesNotContain("com.shop");
+      assertThat(created.err())
+          .contains("is incomplete", "com.single", "--no-events")
+          .doesNotContain("com.shop");
+      assertThat(a.done("backup create store --no-events")).contains("store");
       assertThat(status.code()).isEqualTo(ExitCode.FAILED);
       assertThat(status.out()).contains("incomplete", "com.single");
       assertThat(loaded.err()).contains("the backup is incomplete");
@@ -151,6 +155,22 @@ class EventBackupTest {
               () ->
                   assertThat(a.done("backup create --events"))
                       .containsPattern("durable events +1"));
+    }
+  }
+
+  @Test
+  void aBackupStopsBeforeItTakesTheReserveOfTheDataDisk() throws IOException {
+    assumeTrue(folder.toFile().getUsableSpace() < 1L << 40, "the disk exceeds every reserve");
+    try (EventNode a = node("a", "").start()) {
+      a.publish(ORDERS, "stored");
+    }
+    try (EventNode a = node("a", "events: {space-left: 1024GiB}\n").start()) {
+      CommandRun created = a.run("backup create all");
+
+      assertThat(created.code()).isEqualTo(ExitCode.FAILED);
+      assertThat(created.err()).contains("--no-events", "store.backups");
+      assertThat(folder.resolve("a/backups")).isEmptyDirectory();
+      a.done("backup create store --no-events");
     }
   }
 

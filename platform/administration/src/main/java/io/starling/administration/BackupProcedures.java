@@ -104,15 +104,13 @@ final class BackupProcedures {
         throw new AdminException("no_such_realm", "there is no realm " + realm);
       }
     }
+    if (!(Objects.requireNonNullElse(asked.get(EVENTS), true) instanceof Boolean hasEvents)) {
+      throw AdminException.invalid("events: expected true or false");
+    }
     try {
-      return switch (asked.get(EVENTS)) {
-        case null -> withEvents(call, filename(asked), realms);
-        case Boolean wanted ->
-            wanted
-                ? withEvents(call, filename(asked), realms)
-                : withoutEvents(call, filename(asked), realms);
-        default -> throw AdminException.invalid("events: expected true or false");
-      };
+      return hasEvents
+          ? withEvents(call, filename(asked), realms)
+          : withoutEvents(call, filename(asked), realms);
     } catch (FileAlreadyExistsException e) {
       throw new AdminException("already_exists", "a backup with this name already exists");
     } catch (IOException e) {
@@ -136,7 +134,8 @@ final class BackupProcedures {
               + made.file().filename()
               + " was saved, but is incomplete: "
               + String.join("; ", made.events().gaps())
-              + ". Start the missing nodes, and create another backup");
+              + ". Start the missing nodes and create another backup, or pass --no-events to save"
+              + " only the store");
     }
     made.events().warnings().forEach(call::warn);
     Map<String, Object> view = view(made.file());

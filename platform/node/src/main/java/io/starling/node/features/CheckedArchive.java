@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  * An archive whose gaps come from the cluster's {@link DataReport}. An archive notices that a node
  * is missing, but not whether other nodes have replicas of all its data.
  *
+ * @param hasRoom is asked before each chunk, and stops the backup if it returns false
  * @param masterRealm has the subjects that hold data of all realms
  */
 record CheckedArchive(
@@ -27,6 +28,7 @@ record CheckedArchive(
     Supplier<DataReport> report,
     BooleanSupplier hasJoined,
     BooleanSupplier isBehind,
+    BooleanSupplier hasRoom,
     Uri masterRealm)
     implements EventArchive {
 
@@ -62,7 +64,7 @@ record CheckedArchive(
   public Outcome write(Collection<Uri> realms, Sink sink) throws IOException {
     Set<String> gaps = gapsOfThisNode();
     DataReport before = report.get();
-    Outcome outcome = archive.write(realms, sink);
+    Outcome outcome = archive.write(realms, whileThereIsRoom(sink));
     // An archive warns of each member that took no part, unless another node has replaced it.
     if (!outcome.warnings().isEmpty() || !before.missing().isEmpty()) {
       gaps.addAll(gapsIn(before, realms));
@@ -70,6 +72,18 @@ record CheckedArchive(
     }
     gaps.addAll(outcome.gaps());
     return new Outcome(outcome.counts(), outcome.warnings(), List.copyOf(gaps));
+  }
+
+  private Sink whileThereIsRoom(Sink sink) {
+    return chunk -> {
+      if (!hasRoom.getAsBoolean()) {
+        throw new IOException(
+            "the backup was stopped and deleted, because the data disk is close to"
+                + " events.space-left; free some space, put store.backups on another disk, or run"
+                + " 'starling backup create --no-events'");
+      }
+      sink.write(chunk);
+    };
   }
 
   @Override

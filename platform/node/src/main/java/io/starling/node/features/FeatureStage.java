@@ -63,6 +63,7 @@ public record FeatureStage(
             cluster.survey()::report,
             cluster.gate()::hasJoined,
             readiness::isBehind,
+            storage::hasRoomForBackup,
             administration.masterRealm());
     ScheduledBackups backups = new ScheduledBackups(storage, context, archive, reports);
     all.add(backups);

@@ -134,6 +134,17 @@ public record StorageStage(
     return !isDiskFull() && store().failure() == null;
   }
 
+  /**
+   * Returns whether a backup leaves the data disk its reserve, and a quarter more for the data that
+   * keeps arriving. Two mounts can share a disk, so only more free space proves that the backup
+   * folder is on another one.
+   */
+  public boolean hasRoomForBackup() {
+    long needed = data.reserveBytes() + data.reserveBytes() / 4;
+    return path().toFile().getUsableSpace() >= needed
+        || administration.backups().folder().toFile().getUsableSpace() >= needed;
+  }
+
   /** The store notices a full disk only when it writes. Some file systems report no size. */
   public boolean isDiskFull() {
     File folder = path().toFile();

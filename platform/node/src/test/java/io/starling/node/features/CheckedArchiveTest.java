@@ -26,6 +26,7 @@ class CheckedArchiveTest {
             () -> report,
             () -> hasJoined,
             () -> isBehind,
+            () -> true,
             Uri.of("master"))
         .write(List.of(SHOP), _ -> {})
         .gaps();
@@ -42,7 +43,12 @@ class CheckedArchiveTest {
     Iterator<Boolean> states = List.of(true, true, false).iterator();
 
     new CheckedArchive(
-            new CombinedArchive(Map.of()), () -> DataReport.EMPTY, () -> true, states::next, SHOP)
+            new CombinedArchive(Map.of()),
+            () -> DataReport.EMPTY,
+            () -> true,
+            states::next,
+            () -> true,
+            SHOP)
         .awaitStore();
 
     assertThat(states).isExhausted();
