@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.starling.simulator.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.slf4j.event.Level;
 
 /** The scenarios of {@link ReplacementTest} in which a stopping node's peer refuses its data. */
 public final class StalledHandOver implements Callable<Void> {
@@ -45,6 +47,8 @@ public final class StalledHandOver implements Callable<Void> {
     Thread.sleep(Duration.ofSeconds(2));
     items.writeAt(stopping, Set.of(ItemKind.HISTORY));
 
+    List<String> warnings = new ArrayList<>();
+    Simulation.current().watchLog(Level.WARN, warnings::add);
     Duration begin = terminate(stopping);
     Thread.sleep(Duration.ofSeconds(5));
     restarted.kill();
@@ -53,6 +57,11 @@ public final class StalledHandOver implements Callable<Void> {
 
     assertThat(stopping.isUp()).as("the hand-over is still running").isTrue();
     awaitExit(stopping, begin);
+    assertThat(warnings)
+        .filteredOn(line -> line.contains("makes no progress") || line.contains("keep this node"))
+        .anyMatch(line -> line.contains("retrying"))
+        .anyMatch(line -> line.contains("no progress for 60 s"))
+        .allMatch(line -> line.matches(".*com.shop.orders.*full, busy or unreachable: node-1.*"));
     full.process().setDiskFull(false);
     fleet.awaitReady(fleet.add());
   }
