@@ -8,6 +8,7 @@ import { Customer } from './customer.mjs'
 import { DELIVERY, workspace } from './workspace.mjs'
 
 const LOCAL_FILES = /^(node_modules|data|\.venv|bank-offline)$/
+const DEAD_LETTERS = 'starling consumer dead-letters'
 
 test('the delivery example keeps delivering when a node is killed', async t => {
   const { folder, openTerminal } = workspace(t, 'delivery')
@@ -50,5 +51,20 @@ test('the delivery example keeps delivering when a node is killed', async t => {
     assert.deepEqual([...errors, ...(await page.getByRole('alert').allTextContents())], [])
   }
 
-  await example.stop('SIGTERM')
+  await t.test('it starts again with the dead letter of an order that the bank has failed', async () => {
+    const operator = openTerminal()
+    await operator.run('touch bank-offline')
+    await ada.order('Ramen')
+    await operator.run(`until ${DEAD_LETTERS} list delivery billing --node b | grep 'is offline'; do sleep 1; done`)
+    await example.stop('SIGTERM')
+
+    const again = openTerminal()
+    again.start('rm bank-offline; exec ./start')
+    await again.expect('Ctrl-C stops everything.')
+    await operator.run(`${DEAD_LETTERS} replay delivery billing --all --node b`)
+    await operator.expect('replayed 1')
+    await ada.page.reload()
+    await ada.seesOrder('Ramen', 'delivered')
+    await again.stop('SIGTERM')
+  })
 })
