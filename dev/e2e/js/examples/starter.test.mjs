@@ -69,6 +69,14 @@ expensiveTest('a TypeScript project serves its page, and follows edits of its se
   await terminal.stop('SIGINT')
   await eventually(() => fetch(CONSOLE).then(() => false, () => true), () => 'the node has outlived Ctrl-C')
   assert.doesNotMatch(terminal.output, /The node has ended/)
+
+  // The history has Ada's message.
+  writeFileSync(join(folder, 'realm.yaml'), read(folder, 'realm.yaml').replace(/event_history:\n.*\n/, 'event_history: []\n'))
+  const again = openTerminal()
+  await again.run('export npm_config_offline=true; npm start')
+  again.start(`exec ${again.output.match(/1 event[^]*start with: (.*)/)[1]}`)
+  await again.expect('discarded 1 event\nCtrl-C stops everything.')
+  await again.stop('SIGINT')
 })
 
 expensiveTest('a user follows everything that npm start and the README suggest, and starts again', async t => {

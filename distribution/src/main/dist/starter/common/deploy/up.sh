@@ -1,6 +1,7 @@
 #!/bin/sh
 # Deploys or updates the project on this machine. The first run needs the domain: sh deploy/up.sh example.com
 # To accept a breaking change of the contract, run: sh deploy/up.sh --breaking
+# To discard data that realm.yaml drops, such as a history with events, run: sh deploy/up.sh --force
 set -eu
 cd "$(dirname "$0")"
 starling() { docker compose exec -T node1 starling "$@" --timeout=2m; }
@@ -8,10 +9,12 @@ random() { head -c 32 /dev/urandom | base64; }
 sql() { psql -qX -v ON_ERROR_STOP=1 "$@" "$PRODUCTION_DATABASE_URL"; } # @POSTGRES@
 
 breaking=
+force=
 for argument; do
   case $argument in
     --breaking) breaking=yes ;;
-    -*) echo 'Usage: sh deploy/up.sh [--breaking] [DOMAIN]' >&2 && exit 2 ;;
+    --force) force=yes ;;
+    -*) echo 'Usage: sh deploy/up.sh [--breaking] [--force] [DOMAIN]' >&2 && exit 2 ;;
     *) site=$argument ;;
   esac
 done
@@ -76,8 +79,8 @@ starling contract load app /dev/stdin ${breaking:+--force} <../contract.yaml || 
   [ "$breaking" ] || echo 'If you intend a breaking change, run: sh deploy/up.sh --breaking' >&2
   exit 1
 }
-starling apply - --prune --keep-users --keep-groups team- <../realm.yaml # @NO_ACCOUNTS@
-sed 's|//127.0.0.1:5373/|//accounts:3000/|' ../realm.yaml | starling apply - --prune --keep-users --keep-groups team- # @ACCOUNTS@
+starling apply - --prune --keep-users --keep-groups team- ${force:+--force} <../realm.yaml # @NO_ACCOUNTS@
+sed 's|//127.0.0.1:5373/|//accounts:3000/|' ../realm.yaml | starling apply - --prune --keep-users --keep-groups team- ${force:+--force} # @ACCOUNTS@
 sql -1 -f ../schema.sql # @POSTGRES@
 starling postgres load /dev/stdin <../outbox.yaml # @POSTGRES@
 docker compose up --wait

@@ -21,6 +21,9 @@ export const definitions = [
   'outbox.yaml', // @POSTGRES@
 ]
 
+const pruning = ['--prune', '--keep-users', '--keep-groups', 'team-']
+if (process.argv.includes('--force')) pruning.push('--force')
+
 function printProblem(line: string) {
   // Each of this file's commands logs in with the bootstrap token.
   if (line.includes('logged in with the bootstrap token')) return
@@ -44,8 +47,8 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
   // deploy/up.sh runs the same steps in production.
   async function load() {
     await run('contract', 'load', 'app', 'contract.yaml', '--force')
-    await run('apply', 'realm.yaml', '--prune', '--keep-users', '--keep-groups', 'team-') // @NO_ACCOUNTS@
-    await run('apply', accounts.realmFile(), '--prune', '--keep-users', '--keep-groups', 'team-') // @ACCOUNTS@
+    await run('apply', 'realm.yaml', ...pruning) // @NO_ACCOUNTS@
+    await run('apply', accounts.realmFile(), ...pruning) // @ACCOUNTS@
     await database.applySchema() // @POSTGRES@
     await run('postgres', 'load', 'outbox.yaml') // @POSTGRES@
     await generate()

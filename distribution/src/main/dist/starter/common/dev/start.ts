@@ -8,10 +8,12 @@ import { createConsoleLink } from './console'
 
 const consolePort = port + 100
 const portAdvice = `To use other ports, run: PORT=${port + 1} npm start`
+const forceAdvice = 'To discard that data, start with: npm start -- --force'
 
 const { node, load, restartService, stop } = await startBackend('data', consolePort).catch((error) => {
   console.error(error.message)
   if (/listener .*in use/.test(error.message)) console.error(portAdvice)
+  if (/needs --force/.test(error.message)) console.error(forceAdvice)
   process.exit(1)
 })
 // Commands such as `starling status` read this file. While it exists, the node lets them in without a login.
@@ -56,7 +58,10 @@ async function reload() {
   isQueued = false
   await load().then(
     () => console.log(`Loaded ${definitions.join(', ')}.`),
-    (error) => console.error(`${(error.stderr || error.message).trim()}\nFix the file, and save it again.`),
+    (error) => {
+      console.error(`${(error.stderr || error.message).trim()}\nFix the file, and save it again.`)
+      if (/needs --force/.test(error.message)) console.error(forceAdvice)
+    },
   )
 }
 for (const file of definitions) {
