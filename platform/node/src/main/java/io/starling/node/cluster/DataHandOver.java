@@ -38,7 +38,7 @@ public final class DataHandOver {
   private volatile List<String> problems = List.of();
 
   private volatile boolean isOver;
-  private List<Risk> measured = List.of();
+  private List<Risk> lacking = List.of();
   private String loggedObstacle = "";
 
   public DataHandOver(ClusterNode cluster, DataSurvey survey, LocalData data) {
@@ -88,32 +88,31 @@ public final class DataHandOver {
         return hasSucceeded ? List.of() : problems;
       }
       if (left <= CHECK_INTERVAL.toNanos()) {
-        return List.of("node.hand-over-on-stop has expired", obstacle(measured));
+        return List.of("node.hand-over-on-stop has expired", obstacle());
       }
-      List<Risk> lacking = measure();
+      measure();
       long replicas = lacking.stream().mapToLong(Risk::items).sum();
       if (replicas < fewest) {
         fewest = replicas;
         progressNanos = System.nanoTime();
       } else if (System.nanoTime() - progressNanos >= PATIENCE.toNanos()) {
-        return List.of("no progress for " + PATIENCE.toSeconds() + " s", obstacle(lacking));
+        return List.of("no progress for " + PATIENCE.toSeconds() + " s", obstacle());
       } else {
-        log(obstacle(lacking));
+        logObstacle();
       }
     }
   }
 
-  /** Repeats the last result if the survey fails, which must not end the stop. */
-  private List<Risk> measure() {
+  /** Keeps the last result if the survey fails, which must not end the stop. */
+  private void measure() {
     try {
-      measured = survey.replicasToHandOver();
+      lacking = survey.replicasToHandOver();
     } catch (IllegalStateException _) {
       // The next check asks again.
     }
-    return measured;
   }
 
-  private String obstacle(List<Risk> lacking) {
+  private String obstacle() {
     List<String> latest = problems;
     if (!latest.isEmpty()) {
       return String.join("; ", latest);
@@ -124,7 +123,8 @@ public final class DataHandOver {
             : String.join(", ", lacking.stream().map(it -> it.subject().toString()).toList()));
   }
 
-  private void log(String obstacle) {
+  private void logObstacle() {
+    String obstacle = obstacle();
     if (!obstacle.equals(loggedObstacle)) {
       loggedObstacle = obstacle;
       LOG.atWarn()
