@@ -116,10 +116,10 @@ public class ApplyCommand implements Callable<Integer> {
         check(realms, order, session);
         if (prune && !keepUsers && !yes) {
           ChangeList.confirm(
-              terminal, preview -> new Sending(realms, order, session, DIFF, true, preview).all());
+              terminal, preview -> new Sending(realms, order, session, DIFF, preview).all());
         }
       }
-      new Sending(realms, order, session, procedure, procedure.equals(DIFF), rows).all();
+      new Sending(realms, order, session, procedure, rows).all();
     }
   }
 
@@ -149,7 +149,7 @@ public class ApplyCommand implements Callable<Integer> {
     if (realms.realms().size() == 1) {
       return;
     }
-    new Sending(realms, order, session, APPLY, true, null).all();
+    new Sending(realms, order, session, APPLY, null).all();
     if (session.refusals() > 0) {
       throw new CommandFailure("starling: nothing was changed, because a realm needs --force");
     }
@@ -161,7 +161,6 @@ public class ApplyCommand implements Callable<Integer> {
     private final RealmOrder order;
     private final AdminOptions.Session session;
     private final String procedure;
-    private final boolean isPreview;
     private final @Nullable Consumer<List<?>> rows;
 
     private int number;
@@ -171,21 +170,19 @@ public class ApplyCommand implements Callable<Integer> {
     /**
      * Begins.
      *
-     * @param rows gets what differs; null when only mistakes matter
+     * @param rows gets what differs; null for a dry run, in which only refusals matter
      */
     Sending(
         RealmFile realms,
         RealmOrder order,
         AdminOptions.Session session,
         String procedure,
-        boolean isPreview,
         @Nullable Consumer<List<?>> rows) {
       this.realms = realms;
       this.order = order;
       this.session = session;
       this.procedure = procedure;
       this.rows = rows;
-      this.isPreview = isPreview;
     }
 
     void all() throws IOException {
@@ -236,17 +233,16 @@ public class ApplyCommand implements Callable<Integer> {
               keepUsers ? true : null,
               "keep_groups",
               keepGroups);
-      if (rows == null) {
+      boolean isDryRun = rows == null;
+      if (isDryRun) {
+        kwargs.put("dry_run", true);
         kwargs.put("limit", 1); // All may be more than a message holds.
       }
       if (uploaded > 0) {
         kwargs.put("uploaded", uploaded);
       }
-      if (isPreview && realms.realms().size() > 1) {
+      if ((isDryRun || procedure.equals(DIFF)) && realms.realms().size() > 1) {
         kwargs.put("step", number + 1);
-      }
-      if (isPreview && procedure.equals(APPLY)) {
-        kwargs.put("dry_run", true);
       }
       session.says(uri + ", " + place);
       differences(uri, part, kwargs, last);
