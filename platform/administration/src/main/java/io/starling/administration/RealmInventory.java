@@ -30,7 +30,7 @@ record RealmInventory(MetaApi meta, Supplier<EventArchive> archive) {
         .toList();
   }
 
-  /** Names the events of those of some histories that have any, or may have. */
+  /** Names the events of each given history that has or may have any. */
   Map<HistorySettings, String> of(Realm realm, List<HistorySettings> histories) {
     CallOutcome contents = contentsOf(realm);
     Map<HistorySettings, String> events = events(contents, histories);

@@ -170,7 +170,7 @@ public final class Uploads {
     }
   }
 
-  /** Returns the preview that was kept, and keeps it no longer; null if there is none. */
+  /** Removes and returns the session's preview; null if there is none. */
   @Nullable ApplyPreview takePreview(long session) {
     OfSession own = sessions.get(session);
     if (own == null) {

@@ -7,9 +7,9 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that edits build on: the stored one, or that of a preview.
+ * The state that edits build on: the stored state, or a preview.
  *
- * @param documents those of one kind
+ * @param documents all documents of one kind
  * @param realms null unless this is a preview
  */
 record DocumentBasis<T>(

@@ -177,18 +177,22 @@ final class DocumentSection<T> implements RealmSection {
         throw AdminException.unforced(kind.noun() + " " + document.id() + ": " + objection);
       }
     }
+    requireRoom(preview, edits);
+    edits.forEach(basis::add);
+  }
+
+  private void requireRoom(ApplyPreview preview, List<Edit<T>> edits) {
     Map<Uri, Long> growth = new HashMap<>();
     for (Edit<T> edit : edits) {
       Uri realm = edit.document().realm();
       growth.put(realm, preview.addDocumentMemory(realm, store.memory().growthBy(edit)));
     }
-    if (planned.getFirst().action() == Action.LOAD) {
+    if (edits.stream().anyMatch(edit -> edit.action() == Action.LOAD)) {
       growth.forEach(store.memory()::requireRoom);
     }
     context
         .store()
         .checkRoom(preview.storeGrowth(), writing -> edits.forEach(edit -> write(edit, writing)));
-    edits.forEach(basis::add);
   }
 
   private void write(Edit<T> edit, SecretStore.Writing writing) {
