@@ -78,6 +78,12 @@ final class Handover {
       return RecordSize.length(form.made().value());
     }
 
+    /** Returns the time since its event was published. */
+    long ageMillis() {
+      Long published = form.made().timestamp();
+      return published == null ? 0 : Math.max(0, System.currentTimeMillis() - published);
+    }
+
     long memory() {
       return RecordSize.of(form.made().key(), form.made().value(), form.made().headers());
     }
@@ -142,7 +148,7 @@ final class Handover {
     isLate = true;
   }
 
-  /** Returns whether Kafka has answered nothing since {@link #markLate}. */
+  /** Returns whether Kafka has answered nothing in time since {@link #markLate}. */
   boolean isLate() {
     return isLate;
   }
@@ -300,12 +306,9 @@ final class Handover {
         new Sender.Fate() {
           @Override
           public void arrived() {
-            Long published = next.form().made().timestamp();
             counted.add(Count.SENT, 1);
             counted.add(Count.SENT_BYTES, next.valueSize());
-            counted.add(
-                Count.SENT_MILLIS,
-                published == null ? 0 : Math.max(0, System.currentTimeMillis() - published));
+            counted.add(Count.SENT_MILLIS, next.ageMillis());
             counted.refusedTopics().remove(topic(entry));
             settle(entry, null);
           }
@@ -334,7 +337,9 @@ final class Handover {
       outbox.done(entry);
       notifyAll();
     }
-    isLate = false;
+    if (isLate && next.ageMillis() < KafkaReceipt.ROUND_TRIP_MAX.toMillis()) {
+      isLate = false;
+    }
     next.isSettled().set(true);
     pending.remove(next.form().document());
     Spool.Entry kept = next.kept().get();

@@ -21,7 +21,7 @@ final class KafkaReceipt {
   private static final Uri FAILED = Uri.of("starling.error.kafka_failed");
 
   /** Longer than a healthy round trip, so that a healthy Kafka causes no disk writes. */
-  private static final Duration ROUND_TRIP_MAX = Duration.ofMillis(100);
+  static final Duration ROUND_TRIP_MAX = Duration.ofMillis(100);
 
   private static final long DISK_SECONDS = 10;
 
@@ -62,22 +62,13 @@ final class KafkaReceipt {
             : null);
   }
 
-  /**
-   * Runs an action if Kafka takes too long, and from then on limits the wait for the spool.
-   *
-   * @param isLate whether Kafka is already known to take too long for a rule without a time limit
-   * @param spool must not block
-   */
-  void whenOverdue(boolean isLate, Runnable spool) {
-    Runnable overdue =
-        () -> {
-          outcome.completeOnTimeout(UNSTORED, DISK_SECONDS, TimeUnit.SECONDS);
-          spool.run();
-        };
-    if (isLate && !needsKafka()) {
-      overdue.run();
-      return;
-    }
+  /** Fails unless the spool or Kafka confirms the record soon. */
+  void limitWait() {
+    outcome.completeOnTimeout(UNSTORED, DISK_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Runs an action, which must not block, if Kafka takes too long. */
+  void whenOverdue(Runnable overdue) {
     Duration patience = needsKafka() ? rule.patience() : ROUND_TRIP_MAX;
     CompletableFuture<Void> _ =
         outcome

@@ -135,9 +135,23 @@ final class Writer {
     queue.add(waiting);
     wake();
     KafkaReceipt receipt = waiting.receipt();
-    if (receipt != null) {
-      receipt.whenOverdue(handover.isLate(), () -> overdue.add(receipt));
+    if (receipt == null) {
+      return;
     }
+    if (handover.isLate() && !receipt.needsKafka()) {
+      spoolFor(receipt);
+    } else {
+      receipt.whenOverdue(
+          () -> {
+            handover.markLate();
+            spoolFor(receipt);
+          });
+    }
+  }
+
+  private void spoolFor(KafkaReceipt receipt) {
+    receipt.limitWait();
+    overdue.add(receipt);
   }
 
   private void wake() {
@@ -315,7 +329,6 @@ final class Writer {
         || !(handover.isAway() || spool.hasRoomFor(handover.bytes() + bytes.get()))) {
       return false;
     }
-    handover.markLate();
     boolean isKept = backlog.add(List.of(), handover) && keepQueue(this::keep);
     wake();
     return isKept;

@@ -76,6 +76,16 @@ class HandoverTest {
   }
 
   @Test
+  void aPromptAnswerEndsTheLateness() {
+    handover.markLate();
+    give("a");
+
+    producer.completeNext();
+
+    assertThat(handover.isLate()).isFalse();
+  }
+
+  @Test
   void recordsThatComeBackAreSentAgainInOrderWhenAllHaveComeBack() {
     give("a");
     give("b");

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Publishers that wait while Kafka takes records, but confirms them only when the test says. */
 class SlowKafkaTest {
@@ -139,6 +141,26 @@ class SlowKafkaTest {
     confirm(3);
     assertThat(confirmed.join()).isNull();
     assertThat(sent()).containsExactly("a", "b", "c");
+  }
+
+  /** Kafka answers late while it works off a spool or is slow, and not at all during an outage. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyTheFirstPublisherWaitsForAKafkaThatStaysLate(boolean answers) throws IOException {
+    open(1 << 20, false);
+    connected.complete(producer);
+    int delayed = 0;
+
+    for (int i = 1; i <= 10; i++) {
+      long begin = System.nanoTime();
+      assertThat(publish(DEFAULT, "a").join()).isNull();
+      delayed += System.nanoTime() - begin < KafkaReceipt.ROUND_TRIP_MAX.toNanos() ? 0 : 1;
+      if (answers) {
+        confirm(i);
+      }
+    }
+
+    assertThat(delayed).as("the first, and those that met a busy disk").isLessThan(8);
   }
 
   @Test
