@@ -163,8 +163,7 @@ final class Backlog {
   /** Gives an entry, unless it holds no record: such a one would be in the way for ever. */
   private boolean giveSound(Spool.Entry entry, Handover handover) {
     try {
-      KafkaReceipt receipt = receiptOf(entry);
-      return handover.give(entry, receipt == null ? _ -> {} : receipt::settle);
+      return handover.give(entry, receiptOf(entry));
     } catch (UncheckedIOException unsound) {
       LOG.atError().setCause(unsound).log("a spooled event for Kafka is lost");
       spool.confirm(entry);

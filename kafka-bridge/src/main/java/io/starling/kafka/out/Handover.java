@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -62,16 +61,16 @@ final class Handover {
    * A record that was handed over.
    *
    * @param kept its entry in the spool; null while it is only in memory
-   * @param then receives why the record has failed, or null when Kafka has it
+   * @param receipt null if no publisher is known to wait
    */
   private record Given(
       RecordForm form,
       AtomicReference<Spool.@Nullable Entry> kept,
       AtomicBoolean isSettled,
-      Consumer<@Nullable String> then) {
+      @Nullable KafkaReceipt receipt) {
 
-    Given(RecordForm form, Spool.@Nullable Entry kept, Consumer<@Nullable String> then) {
-      this(form, new AtomicReference<>(kept), new AtomicBoolean(), then);
+    Given(RecordForm form, Spool.@Nullable Entry kept, @Nullable KafkaReceipt receipt) {
+      this(form, new AtomicReference<>(kept), new AtomicBoolean(), receipt);
     }
 
     int valueSize() {
@@ -159,8 +158,8 @@ final class Handover {
   }
 
   /** Takes the record of an event that is nowhere else, so that {@link #keep} includes it. */
-  void take(RecordForm form, Consumer<@Nullable String> then) {
-    inHand = new Given(form, null, then);
+  void take(RecordForm form, @Nullable KafkaReceipt receipt) {
+    inHand = new Given(form, null, receipt);
     hasUnkept = true;
   }
 
@@ -177,8 +176,8 @@ final class Handover {
   }
 
   /** Gives a record that stays on disk until it has arrived; false when Kafka is away. */
-  boolean give(Spool.Entry entry, Consumer<@Nullable String> then) {
-    return give(new Given(RecordForm.read(entry.bytes()), entry, then));
+  boolean give(Spool.Entry entry, @Nullable KafkaReceipt receipt) {
+    return give(new Given(RecordForm.read(entry.bytes()), entry, receipt));
   }
 
   private boolean give(Given next) {
@@ -346,7 +345,10 @@ final class Handover {
     if (kept != null) {
       spool.confirm(kept);
     }
-    next.then().accept(failure);
+    KafkaReceipt receipt = next.receipt();
+    if (receipt != null) {
+      receipt.settle(failure);
+    }
   }
 
   /** Tells each reason once, until Kafka takes events again. */

@@ -2,7 +2,6 @@ package io.starling.kafka.out;
 
 import io.starling.kafka.rule.OutgoingRule;
 import io.starling.router.port.Outlet;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,13 +24,10 @@ record Waiting(
     return EventMemory.PER_RULE + event.payload().size();
   }
 
-  /** Tells whether Kafka has the event, or why it never will. */
-  void tell(@Nullable String failure) {
-    answer().accept(failure);
-  }
-
-  /** Returns {@link #tell} as a callback that does not keep the event in memory. */
-  Consumer<@Nullable String> answer() {
-    return receipt == null ? _ -> {} : receipt::settle;
+  /** Tells the publisher, if one waits, why Kafka will never have the event. */
+  void fail(String reason) {
+    if (receipt != null) {
+      receipt.settle(reason);
+    }
   }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   Kafka is back:            Backlog -----> Handover -> Kafka's producer, and then the queue
  * </pre>
  *
- * <p>If a publisher waits and Kafka is slow, {@link OverdueReceipts} spools all unconfirmed events.
+ * <p>If a publisher waits and Kafka is slow, a {@link SpoolWorker} spools all unconfirmed events.
  * Those that the producer already has are not sent again, unless the node is killed.
  *
  * <p>Threads: {@link #admits} and {@link #add} are for all and never wait. Events leave the queue
@@ -68,7 +68,7 @@ final class Writer {
   private final AtomicLong bytes = new AtomicLong();
 
   private final boolean dropsOldest;
-  private final OverdueReceipts overdue;
+  private final SpoolWorker<KafkaReceipt> overdue;
 
   /** The events that have left the queue, and that neither Kafka nor the disk has yet. */
   private final Deque<Made> unkept = new ArrayDeque<>();
@@ -109,10 +109,10 @@ final class Writer {
     this.backlog = new Backlog(spool, pending, traffic, dropsOldest);
     this.handover = new Handover(connection, producers, System::nanoTime, traffic, spool, pending);
     this.dropsOldest = dropsOldest;
-    this.overdue = new OverdueReceipts(this::spoolAll, closing);
+    this.overdue = new SpoolWorker<>(this::answerFromSpool, closing);
     this.thread =
         Thread.ofPlatform().daemon().name("kafka-write-" + connection.name()).start(this::run);
-    Thread.ofPlatform().daemon().name("kafka-spool-" + connection.name()).start(overdue::run);
+    overdue.start("kafka-spool-" + connection.name());
   }
 
   /** Returns whether there is room for an event of a rule, and counts the refusal if not. */
@@ -256,7 +256,7 @@ final class Writer {
     }
     Made next = unkept.poll();
     if (next != null) {
-      handover.take(next.form, next.waiting.answer());
+      handover.take(next.form, next.waiting.receipt());
     }
     return next;
   }
@@ -282,7 +282,7 @@ final class Writer {
     trafficOf(waiting).failed(Count.SEND_ERRORS, reason);
     release(waiting);
     pending.remove(waiting.rule().document());
-    waiting.tell(reason);
+    waiting.fail(reason);
   }
 
   /** Hands over the event that was taken; false if neither Kafka nor the disk takes it. */
@@ -319,6 +319,15 @@ final class Writer {
   }
 
   // ------------------------------------------------------------------------------ the disk
+
+  /** Leaves the receipts in the batch if the disk does not take their events now. */
+  private void answerFromSpool(List<KafkaReceipt> batch) {
+    batch.removeIf(receipt -> receipt.outcome().isDone());
+    if (!batch.isEmpty() && spoolAll()) {
+      batch.forEach(receipt -> receipt.spooled("Kafka has not confirmed the event yet"));
+      batch.clear();
+    }
+  }
 
   /**
    * Writes all unconfirmed events to disk, and returns whether they are there. While Kafka is only
@@ -406,7 +415,7 @@ final class Writer {
     release(waiting);
     pending.remove(waiting.rule().document());
     trafficOf(waiting).notSpooled();
-    waiting.tell("Kafka is unreachable, and the event cannot be written to disk");
+    waiting.fail("Kafka is unreachable, and the event cannot be written to disk");
   }
 
   private Traffic trafficOf(Waiting waiting) {

@@ -52,7 +52,7 @@ class HandoverTest {
 
   private boolean give(String value) {
     handover.take(
-        new RecordForm("rules", new ProducerRecord<>("log", value.getBytes(UTF_8))), _ -> {});
+        new RecordForm("rules", new ProducerRecord<>("log", value.getBytes(UTF_8))), null);
     boolean isGiven = handover.giveTaken();
     assertThat(handover.release()).isNull();
     return isGiven;
