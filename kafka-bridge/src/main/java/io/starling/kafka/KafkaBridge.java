@@ -401,6 +401,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     Evidence evidence = new Evidence();
     RuleDocument served = servedRules(document);
     trafficOf(document.id()).refusedTopics().addTo(evidence);
+    evidence.obstacle(writers.refusals().get(document.id()));
     calls.addTo(evidence, document.id());
     for (OutgoingRule rule : served.outgoing()) {
       evidence.items(writers.waitingBytes(rule.client()) + writers.spoolBytes(rule.client()));
@@ -429,7 +430,9 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   private Map<String, String> blocked() {
     List<Status> statuses =
         rules.all().stream().map(it -> evidence(it).statusOf(subject(it.id()))).toList();
-    return Status.alarms(statuses, Subject::name, Status::detail);
+    Map<String, String> blocked = writers.refusals(); // These outlast their document.
+    blocked.putAll(Status.alarms(statuses, Subject::name, Status::detail));
+    return blocked;
   }
 
   private Map<String, String> away() {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,8 @@ import org.slf4j.LoggerFactory;
 final class Backlog {
 
   private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
-  private static final int TOGETHER_MAX = 500;
 
+  static final int TOGETHER_MAX = 500;
   static final String UNREACHABLE = "Kafka is unreachable";
 
   /** A publisher that waits for Kafka itself, although its record is in the spool. */
@@ -55,8 +56,10 @@ final class Backlog {
     return hasRoom;
   }
 
-  long bytes() {
-    return spool.bytes();
+  /** Returns how many events of a document Kafka has not confirmed; null if that is unknown. */
+  @Nullable Long pending(String document) {
+    Map<String, Long> unread = spool.unread();
+    return unread == null ? null : unread.getOrDefault(document, 0L) + pending.of(document);
   }
 
   synchronized boolean isEmpty() {
@@ -128,8 +131,13 @@ final class Backlog {
 
   /** Hands over some of what waits; false when Kafka is still away. */
   boolean handOver(Handover handover) {
+    return handOver(handover, TOGETHER_MAX);
+  }
+
+  /** Like {@link #handOver(Handover)}, with a further limit on the number of entries. */
+  boolean handOver(Handover handover, long limit) {
     try {
-      for (int i = 0; i < TOGETHER_MAX; i++) {
+      for (int i = 0; i < Math.min(limit, TOGETHER_MAX); i++) {
         Spool.Entry entry = read();
         if (entry == null) {
           break;

@@ -4,6 +4,7 @@ import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.RecordSize;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.link.Traffic.Count;
+import io.starling.kafka.out.RefusedRecords.Refusal;
 import io.starling.kafka.out.Sender.Outcome;
 import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -40,7 +42,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Hands records to the producer of a connection, and keeps them in an {@link Outbox} until Kafka
  * has confirmed them. If the producer ends without a record, the next producer gets it. Records for
- * a topic that may exist soon are held, while those for other topics continue.
+ * a topic that may exist soon are held, while those for other topics continue. A refused record is
+ * dropped only if its publisher learns of that, or if it was neither acknowledged nor spooled.
  *
  * <p>Threads: only the writer's thread gives records, and Kafka confirms them on another. {@link
  * #take}, {@link #release} and {@link #keep} need the writer's lock.
@@ -93,6 +96,7 @@ final class Handover {
   private final Function<String, Traffic> traffic;
   private final Spool spool;
   private final Pending pending;
+  private final Consumer<Refusal> refused;
   private final Outbox<Given, Void> outbox;
 
   private final Sender sender;
@@ -118,12 +122,14 @@ final class Handover {
       LongSupplier nanoTime,
       Function<String, Traffic> traffic,
       Spool spool,
-      Pending pending) {
+      Pending pending,
+      Consumer<Refusal> refused) {
     this.connection = connection;
     this.producers = producers;
     this.traffic = traffic;
     this.spool = spool;
     this.pending = pending;
+    this.refused = refused;
     this.outbox = new Outbox<>(PACING, nanoTime, new Random());
     this.sender = new Sender(nanoTime, connection::discard);
   }
@@ -309,7 +315,7 @@ final class Handover {
             counted.add(Count.SENT_BYTES, next.valueSize());
             counted.add(Count.SENT_MILLIS, next.ageMillis());
             counted.refusedTopics().remove(topic(entry));
-            settle(entry, null);
+            settle(entry);
           }
 
           @Override
@@ -319,8 +325,7 @@ final class Handover {
 
           @Override
           public void failed(String reason) {
-            counted.failed(Count.SEND_ERRORS, reason);
-            settle(entry, reason);
+            refuse(entry, counted, reason);
           }
 
           @Override
@@ -330,7 +335,21 @@ final class Handover {
         });
   }
 
-  private void settle(Entry<Given> entry, @Nullable String failure) {
+  private void refuse(Entry<Given> entry, Traffic counted, String reason) {
+    Given next = entry.message();
+    KafkaReceipt receipt = next.receipt();
+    boolean isOwed = receipt == null ? next.kept().get() != null : !receipt.reject(reason);
+    if (isOwed) {
+      outbox.hold(entry);
+      refused.accept(new Refusal(next.form(), reason, () -> settle(entry)));
+    } else {
+      counted.failed(Count.SEND_ERRORS, reason);
+      settle(entry);
+    }
+  }
+
+  /** Removes a record that Kafka or another spool has, or that is dropped. */
+  private void settle(Entry<Given> entry) {
     Given next = entry.message();
     synchronized (this) {
       outbox.done(entry);
@@ -347,7 +366,7 @@ final class Handover {
     }
     KafkaReceipt receipt = next.receipt();
     if (receipt != null) {
-      receipt.settle(failure);
+      receipt.settle(null);
     }
   }
 

@@ -31,7 +31,7 @@ final class KafkaReceipt {
   private final CompletableFuture<@Nullable Failure> outcome = new CompletableFuture<>();
   private final OutgoingRule rule;
 
-  /** An MQTT 3 client would repeat a failed message endlessly, so by default it is only counted. */
+  /** An MQTT 3 client would repeat a failed message endlessly, so by default it gets no error. */
   private final boolean reportsFailure;
 
   KafkaReceipt(OutgoingRule rule, Outlet.Outgoing event) {
@@ -51,6 +51,11 @@ final class KafkaReceipt {
   /** Reports that Kafka has the record, or why it never will. */
   void settle(@Nullable String failure) {
     outcome.complete(failure != null && reportsFailure ? new Failure(FAILED, failure) : null);
+  }
+
+  /** Reports Kafka's refusal; false if the publisher has its answer already, or gets no errors. */
+  boolean reject(String reason) {
+    return reportsFailure && outcome.complete(new Failure(FAILED, reason));
   }
 
   /** Reports that the record is in the spool, for a reason such as "Kafka is unreachable". */

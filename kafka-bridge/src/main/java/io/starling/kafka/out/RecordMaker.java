@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +41,6 @@ public final class RecordMaker {
 
   private static final String ARGS = "args";
   private static final String KWARGS = "kwargs";
-
-  /** The longest name that Kafka gives to topics. */
-  private static final int TOPIC_MAX = 249;
 
   private static final long OVERDRAFT_STEP = 64 << 10;
 
@@ -135,8 +133,9 @@ public final class RecordMaker {
     if (!(template.topic().valueIn(all) instanceof String topic) || topic.isEmpty()) {
       throw new ExpressionException("the topic must be a string");
     }
-    if (topic.length() > TOPIC_MAX) { // The producer would ask for it, and fail, for ever.
-      throw new ExpressionException("the topic has more than " + TOPIC_MAX + " characters");
+    if (!Topic.isValid(topic)) { // No repair would make Kafka accept the record.
+      throw new ExpressionException(
+          "a Kafka topic must have at most 249 ASCII letters, digits, '.', '_' or '-'");
     }
     SerializerFormat format = template.format();
     Expression value = template.value();

@@ -8,13 +8,12 @@ import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
 import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.MemoryHolder;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>If a publisher waits and Kafka is slow, a {@link SpoolWorker} spools all unconfirmed events.
- * Those that the producer already has are not sent again, unless the node is killed.
+ * Those that the producer already has are not sent again, unless the node is killed. Acknowledged
+ * events that Kafka refuses move to {@link RefusedRecords}.
  *
  * <p>Threads: {@link #admits} and {@link #add} are for all and never wait. Events leave the queue
  * under the writer's lock, which no thread holds while it waits for Kafka.
@@ -64,6 +64,7 @@ final class Writer {
   private final Pending pending = new Pending();
   private final Backlog backlog;
   private final Handover handover;
+  private final RefusedRecords refused;
   private final LinkedBlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
   private final AtomicLong bytes = new AtomicLong();
 
@@ -100,19 +101,31 @@ final class Writer {
       Function<String, Traffic> traffic,
       Spool spool,
       boolean dropsOldest,
-      BooleanSupplier isRefusing) {
+      BooleanSupplier isRefusing)
+      throws IOException {
     this.isRefusing = isRefusing;
     this.spillBytes = Math.min(QUEUE_MAX, connection.budget().limit(MemoryHolder.KAFKA_QUEUES)) / 8;
     this.records = records;
     this.traffic = traffic;
     this.spool = spool;
     this.backlog = new Backlog(spool, pending, traffic, dropsOldest);
-    this.handover = new Handover(connection, producers, System::nanoTime, traffic, spool, pending);
+    this.refused =
+        new RefusedRecords(
+            connection,
+            producers,
+            traffic,
+            spool.openNested(RefusedRecords.FOLDER),
+            dropsOldest,
+            closing);
+    this.handover =
+        new Handover(
+            connection, producers, System::nanoTime, traffic, spool, pending, refused::add);
     this.dropsOldest = dropsOldest;
     this.overdue = new SpoolWorker<>(this::answerFromSpool, closing);
     this.thread =
         Thread.ofPlatform().daemon().name("kafka-write-" + connection.name()).start(this::run);
     overdue.start("kafka-spool-" + connection.name());
+    refused.start(connection.name());
   }
 
   /** Returns whether there is room for an event of a rule, and counts the refusal if not. */
@@ -122,7 +135,8 @@ final class Writer {
             && bytes.get() < QUEUE_MAX
             && closing.getCount() > 0
             && !isStuck
-            && backlog.hasRoom();
+            && backlog.hasRoom()
+            && refused.admits(rule.document());
     if (!hasRoom) {
       traffic.apply(rule.document()).add(Count.REFUSED, 1);
     }
@@ -168,23 +182,28 @@ final class Writer {
 
   /** Returns how many events of a document Kafka has not confirmed; null if that is unknown. */
   @Nullable Long pending(String document) {
-    Map<String, Long> unread = spool.unread();
-    return unread == null ? null : unread.getOrDefault(document, 0L) + pending.of(document);
+    Long waiting = backlog.pending(document);
+    Long setAside = refused.pending(document);
+    return waiting == null || setAside == null ? null : waiting + setAside;
+  }
+
+  RefusedRecords refused() {
+    return refused;
   }
 
   /** Returns a lower bound, which is 0 only if Kafka has all events. The two counts overlap. */
   long unconfirmed() {
-    return Math.max(pending.total(), spool.size());
+    return Math.max(pending.total(), spool.size()) + refused.spool().size();
   }
 
   /** Returns the events that are in the spool, or would be if the node stopped now. */
   long spooled() {
-    return isAway() ? unconfirmed() : spool.size();
+    return isAway() ? unconfirmed() : spool.size() + refused.spool().size();
   }
 
   /** Returns the disk space of events that wait for Kafka. */
   long spoolBytes() {
-    return backlog.bytes();
+    return spool.bytes() + refused.spool().bytes();
   }
 
   /** Returns whether Kafka cannot be reached. */
@@ -298,24 +317,34 @@ final class Writer {
   }
 
   private synchronized void discard(Made taken, Throwable unsound) {
-    Optional.ofNullable(handover.release()).ifPresent(spool::confirm);
-    fail(taken.waiting, unsound);
+    Spool.Entry kept = handover.release();
+    if (kept == null) {
+      fail(taken.waiting, unsound);
+    } else {
+      leaveToBacklog(taken, kept);
+    }
     isStuck = isStuck && !unkept.isEmpty();
   }
 
   private synchronized boolean finish(Made taken, boolean isGiven) {
     Spool.Entry kept = handover.release();
-    if (!isGiven && kept == null) {
+    if (isGiven) {
+      release(taken.waiting);
+    } else if (kept != null) {
+      leaveToBacklog(taken, kept);
+    } else {
       unkept.addFirst(taken);
       return keepOrGiveUp();
     }
-    release(taken.waiting);
-    if (!isGiven && kept != null) {
-      backlog.putBack(kept);
-      spooled(taken.waiting, kept.number());
-    }
     isStuck = isStuck && !unkept.isEmpty();
     return true;
+  }
+
+  /** For an event that was spooled while the producer was not taking it. */
+  private void leaveToBacklog(Made taken, Spool.Entry kept) {
+    release(taken.waiting);
+    backlog.putBack(kept);
+    spooled(taken.waiting, kept.number());
   }
 
   // ------------------------------------------------------------------------------ the disk
@@ -447,5 +476,6 @@ final class Writer {
   /** Keeps what Kafka did not take on disk for the next start. */
   synchronized void keepMissing() {
     backlog.close(handover);
+    refused.close();
   }
 }

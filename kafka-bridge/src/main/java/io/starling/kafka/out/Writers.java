@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -74,7 +75,7 @@ public final class Writers implements BrokerBridge.Unsent {
     for (String name : clients.keySet()) {
       for (WhenFull whenFull : WhenFull.values()) {
         Kind kind = new Kind(name, whenFull);
-        if (Spool.isThere(spool(kind))) {
+        if (Spool.isThere(spool(kind)) || Spool.isThere(refusedSpool(kind))) {
           open(kind);
         }
       }
@@ -89,6 +90,10 @@ public final class Writers implements BrokerBridge.Unsent {
     };
   }
 
+  private Path refusedSpool(Kind kind) {
+    return spool(kind).resolve(RefusedRecords.FOLDER);
+  }
+
   private Writer open(Kind kind) {
     return writers.computeIfAbsent(
         kind,
@@ -98,15 +103,19 @@ public final class Writers implements BrokerBridge.Unsent {
                 Objects.requireNonNull(connections.get(kind.connection), kind.connection);
             Spool spool =
                 Spool.open(spool(kind), client(kind.connection).spool().spoolSize(), keys);
+            Writer writer =
+                new Writer(
+                    connection,
+                    connection::producer,
+                    new RecordMaker(node, connection.tracer(), connection.budget()),
+                    document -> trafficOf(document, kind.connection),
+                    spool,
+                    kind.whenFull == WhenFull.DROP_OLDEST,
+                    () -> isRefusing);
             spools.put(directory.relativize(spool(kind)).toString(), spool);
-            return new Writer(
-                connection,
-                connection::producer,
-                new RecordMaker(node, connection.tracer(), connection.budget()),
-                document -> trafficOf(document, kind.connection),
-                spool,
-                kind.whenFull == WhenFull.DROP_OLDEST,
-                () -> isRefusing);
+            spools.put(
+                directory.relativize(refusedSpool(kind)).toString(), writer.refused().spool());
+            return writer;
           } catch (IOException e) {
             throw new IllegalArgumentException("the spool cannot be opened: " + e, e);
           }
@@ -167,6 +176,17 @@ public final class Writers implements BrokerBridge.Unsent {
   /** Returns why Kafka takes no events over a connection. */
   public Optional<String> outage(String connection) {
     return writersOf(connection).flatMap(writer -> Stream.ofNullable(writer.outage())).findFirst();
+  }
+
+  /** Returns where refused events wait and why, by document. Deleted documents are included. */
+  public Map<String, String> refusals() {
+    Map<String, String> refusals = new TreeMap<>();
+    writers.forEach(
+        (kind, writer) -> {
+          String start = "Kafka has refused events, which wait in " + refusedSpool(kind) + ": ";
+          writer.refused().reasons().forEach((id, reason) -> refusals.put(id, start + reason));
+        });
+    return refusals;
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -60,16 +61,27 @@ public final class Spool implements AutoCloseable {
   }
 
   private final Path directory;
+
+  /** The folder that must exist for a write: its own, or the parent of a nested spool. */
+  private final Path home;
+
   private final JournalSettings settings;
   private final Deque<FlatFile> flatFiles;
 
   /** Null until something waits. */
   private volatile @Nullable Queue queue;
 
-  private Spool(Path directory, JournalSettings settings) throws IOException {
+  private Spool(Path directory, Path home, long bytesMax, JournalKeys keys) throws IOException {
     this.directory = directory;
-    this.settings = settings;
-    this.flatFiles = FlatFile.all(directory);
+    this.home = home;
+    this.settings =
+        new JournalSettings(
+                Math.min(SEGMENT_MAX, bytesMax / 4), 0, bytesMax, FOR_EVER, true, UUID.randomUUID())
+            .withKeys(keys);
+    this.flatFiles = directory.equals(home) ? FlatFile.all(directory) : new ArrayDeque<>();
+    if (isThere(directory)) {
+      queue();
+    }
   }
 
   /**
@@ -79,22 +91,14 @@ public final class Spool implements AutoCloseable {
    * @param keys encrypt it
    */
   public static Spool open(Path directory, long bytesMax, JournalKeys keys) throws IOException {
-    boolean isThere = isThere(directory);
-    Spool spool =
-        new Spool(
-            Files.createDirectories(directory),
-            new JournalSettings(
-                    Math.min(SEGMENT_MAX, bytesMax / 4),
-                    0,
-                    bytesMax,
-                    FOR_EVER,
-                    true,
-                    UUID.randomUUID())
-                .withKeys(keys));
-    if (isThere) {
-      spool.queue();
-    }
-    return spool;
+    return new Spool(Files.createDirectories(directory), directory, bytesMax, keys);
+  }
+
+  /**
+   * Opens another spool with the same size and keys, in a subfolder that its first entry creates.
+   */
+  public Spool openNested(String name) throws IOException {
+    return new Spool(directory.resolve(name), directory, settings.bytes(), settings.keys());
   }
 
   /** Returns whether a folder has a spool, of which something may wait. */
@@ -116,8 +120,8 @@ public final class Spool implements AutoCloseable {
       queue = null;
       present.close();
     }
-    if (!Files.isDirectory(directory)) { // Its disk is not there, and would hide what is written.
-      throw new NoSuchFileException(directory.toString());
+    if (!Files.isDirectory(home)) { // Its disk is not there, and would hide what is written.
+      throw new NoSuchFileException(home.toString());
     }
     Disk disk = FileDisk.open(directory);
     try {

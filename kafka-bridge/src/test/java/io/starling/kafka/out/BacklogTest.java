@@ -40,7 +40,8 @@ class BacklogTest {
     spool = Spool.open(directory, 1 << 20, JournalKeys.NONE);
     Pending pending = new Pending();
     Connection connection = TestConnections.of("default", "node1", Map.of());
-    handover = new Handover(connection, () -> producer, () -> 0, this::trafficOf, spool, pending);
+    handover =
+        new Handover(connection, () -> producer, () -> 0, this::trafficOf, spool, pending, _ -> {});
     backlog = new Backlog(spool, pending, this::trafficOf, true);
   }
 

@@ -42,7 +42,8 @@ class HandoverTest {
     spool = Spool.open(directory.resolve("spool"), 1 << 20, JournalKeys.NONE);
     Connection connection = TestConnections.of("default", "node1", Map.of());
     handover =
-        new Handover(connection, () -> producer, () -> now, _ -> traffic, spool, new Pending());
+        new Handover(
+            connection, () -> producer, () -> now, _ -> traffic, spool, new Pending(), _ -> {});
   }
 
   @AfterEach

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -60,10 +61,14 @@ class SlowKafkaTest {
   private Writer writer;
 
   private static OutgoingRule rule(boolean isConfirmed, Duration patience) {
+    return rule("rules", isConfirmed, patience);
+  }
+
+  private static OutgoingRule rule(String document, boolean isConfirmed, Duration patience) {
     var record =
         new RecordTemplate(new Constant("log"), null, null, Map.of(), null, SerializerFormat.JSON);
     return new OutgoingRule(
-        "rules",
+        document,
         "default",
         REALM,
         MatchPolicy.EXACT,
@@ -92,7 +97,11 @@ class SlowKafkaTest {
   }
 
   private CompletableFuture<@Nullable Failure> publish(OutgoingRule rule, String value) {
-    var event = new Outlet.Outgoing(REALM, TOPIC, 1, 1, Payload.of(value), Told.NOTHING, true);
+    return publish(rule, value, Told.NOTHING);
+  }
+
+  private CompletableFuture<@Nullable Failure> publish(OutgoingRule rule, String value, Told told) {
+    var event = new Outlet.Outgoing(REALM, TOPIC, 1, 1, Payload.of(value), told, true);
     KafkaReceipt receipt = new KafkaReceipt(rule, event);
     assertThat(writer.admits(rule)).isTrue();
     writer.add(
@@ -173,6 +182,52 @@ class SlowKafkaTest {
     assertThat(answer.error()).isEqualTo(WampUris.DEFERRED);
     assertThat(answer.isRetryable()).isFalse();
     assertThat(spool.size()).isEqualTo(1);
+  }
+
+  private void refuseNext() {
+    await().until(() -> producer.errorNext(new RecordTooLargeException("too large")));
+  }
+
+  @Test
+  void aRefusedRecordIsDroppedIfItsPublisherGetsTheError() throws IOException {
+    open(1 << 20, false);
+    connected.complete(producer);
+
+    var answer = publish(rule(true, Duration.ofMinutes(1)), "a");
+    refuseNext();
+
+    assertThat(answer.join().error().text()).isEqualTo("starling.error.kafka_failed");
+    assertThat(writer.unconfirmed()).isZero();
+    assertThat(losses.remove("send_failed")).isTrue();
+  }
+
+  @Test
+  void aRefusedRecordFromMqttIsOnDiskBeforeItsAnswer() throws IOException {
+    open(1 << 20, false);
+    connected.complete(producer);
+
+    var answer = publish(DEFAULT, "a", Told.of(null, -1, null, Map.of(Told.MQTT, Map.of())));
+    refuseNext();
+
+    assertThat(answer.join()).isNull();
+    assertThat(writer.spooled()).isPositive();
+    await().until(() -> writer.refused().reasons().equals(Map.of("rules", "too large")));
+  }
+
+  @Test
+  void tooManyRefusedRecordsStopOnlyTheirOwnDocument() throws IOException {
+    open(100_000, false);
+    connected.complete(producer);
+
+    for (int i = 1; i <= 4; i++) {
+      assertThat(publish(DEFAULT, "x".repeat(30_000)).join()).isNull();
+      refuseNext();
+      await().until(() -> spool.bytes() == 0);
+    }
+
+    assertThat(writer.admits(rule("others", false, Duration.ofSeconds(10)))).isTrue();
+    assertThat(writer.admits(DEFAULT)).isFalse();
+    assertThat(losses.remove("queue_full")).isTrue();
   }
 
   @Test
