@@ -108,8 +108,7 @@ public final class RetainedWrites {
   }
 
   private long revision(Uri topic) {
-    List<Change> known = retained.changes(topic, loop.now());
-    return known.isEmpty() ? 0 : Math.max(0, known.getFirst().revision());
+    return retained.revision(topic, loop.now());
   }
 
   /** Returns the writer's revision, or null if it has given none. */

@@ -119,11 +119,15 @@ record RetainedEntry(
    * which the admission of a stored write does not know.
    */
   long bytes() {
-
     if (packed != null) {
       return (long) PACKED_BYTES + topic.byteLength() + packed.arguments().length;
     }
-    return whole == null ? 0 : TABLE_BYTES + whole.bytes();
+    return whole == null ? 0 : bytesMax(whole);
+  }
+
+  /** Returns the memory that an event takes if it cannot be packed. */
+  static long bytesMax(KeptEvent event) {
+    return TABLE_BYTES + event.bytes();
   }
 
   long nominalBytes() {

@@ -244,11 +244,21 @@ public final class RetainedEvents {
   /** Returns whether the realm's limits and the memory budget have room for a change. */
   public boolean admits(Change change, long now) {
     synchronized (writing) {
+      KeptEvent event = change.event();
+      if (event != null && fitsWithoutReplacing(event)) {
+        return true;
+      }
       forgetOver(now);
       List<RetainedEntry> present = topics.get(change.topic());
       RetainedEntry entry = RetainedEntry.of(change, present, 0, now);
       return hasRoom(present, RetainedEntry.with(entry, present, false), 1);
     }
+  }
+
+  /** The usual case, which needs no look at the topic. */
+  private boolean fitsWithoutReplacing(KeptEvent event) {
+    long most = RetainedEntry.bytesMax(event);
+    return memory.canGrow(most) && canGrow(1, event.nominalBytes(), most, 1);
   }
 
   /** Returns whether a change would exceed its topic's limit of events with receiver lists. */
@@ -263,10 +273,18 @@ public final class RetainedEvents {
   }
 
   private boolean hasRoom(List<RetainedEntry> present, List<RetainedEntry> next, long factor) {
-    long needed = bytes - bytes(present) + bytes(next);
-    long growth = nominalBytes(next) - nominalBytes(present);
-    return size - events(present) + events(next) <= Math.max(size, factor * limits.retained())
-        && (growth <= 0 || Math.ceilDiv(nominalBytes + growth, factor) <= limits.retainedBytes())
+    return canGrow(
+        events(next) - events(present),
+        nominalBytes(next) - nominalBytes(present),
+        bytes(next) - bytes(present),
+        factor);
+  }
+
+  private boolean canGrow(int moreEvents, long moreNominal, long moreBytes, long factor) {
+    long needed = bytes + moreBytes;
+    return size + moreEvents <= Math.max(size, factor * limits.retained())
+        && (moreNominal <= 0
+            || Math.ceilDiv(nominalBytes + moreNominal, factor) <= limits.retainedBytes())
         && (needed <= memory.bytes() || memory.tryResize(needed));
   }
 
@@ -517,6 +535,16 @@ public final class RetainedEvents {
         .filter(entry -> entry.isKnownAt(now))
         .map(entry -> entry.toChange(now))
         .toList();
+  }
+
+  /** Returns the revision of a topic's latest change; 0 if it has none. */
+  public long revision(Uri topic, long now) {
+    for (RetainedEntry entry : topics.get(topic)) {
+      if (entry.isKnownAt(now)) {
+        return Math.max(0, entry.revision());
+      }
+    }
+    return 0;
   }
 
   /** Returns the number of events kept. */
