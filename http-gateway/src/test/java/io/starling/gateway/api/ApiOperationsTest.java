@@ -50,6 +50,8 @@ class ApiOperationsTest {
                match: prefix}
             - {permissions: [wamp.call], roles: [sellers], uri: starling.api., match: prefix}
             - {permissions: [wamp.call, wamp.publish], roles: [anonymous], uri: com., match: prefix}
+            - {permissions: [wamp.call], roles: [anonymous], uri: starling.topic.get}
+            - {permissions: [wamp.subscribe], roles: [anonymous], uri: com.price}
       """;
 
   private static final String SPECIFICATION =
@@ -67,6 +69,13 @@ class ApiOperationsTest {
              "post": {"action": {"type": "wamp_call", "procedure": "com.echo",
                                  "args": ["{{request.body}}", "{{request.body_length}}"]},
                       "response": {"on_result": {"body": "{{action.result.args}}"}}}},
+           "/price": {
+             "put": {"action": {"type": "wamp_publish", "topic": "com.price",
+                                "args": ["{{request.body}}"], "options": {"retain": true}},
+                     "response": {"on_result": {"body": ""}}},
+             "get": {"action": {"type": "wamp_call", "procedure": "starling.topic.get",
+                                "args": ["com.price"]},
+                     "response": {"on_result": {"body": "{{action.result.args}}"}}}},
            "/news": {
              "post": {"action": {"type": "wamp_publish", "topic": "com.news",
                                  "args": ["{{request.body.text}}"]},
@@ -153,6 +162,14 @@ class ApiOperationsTest {
     String values = "{\"a\":[1,-2.5,null,true,\"\\u2603 {{x}}\"],\"n\":12345678901234567890}";
     assertThat(Json.read(posted("/echo", "application/json", values).substring(4)))
         .isEqualTo(Json.read(values));
+  }
+
+  /** Both requests use one session, so its {@code exclude_me} must not hide the value. */
+  @Test
+  void aRetainedValueCanBeReadAfterItsPut() {
+    assertThat(api.told("PUT", "/price", "12", "Content-Type", "application/json")).startsWith("2");
+
+    assertThat(api.told("GET", "/price", "")).startsWith("200 ").contains("\"args\":[12]");
   }
 
   @Test
