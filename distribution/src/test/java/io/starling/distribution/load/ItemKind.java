@@ -14,7 +14,7 @@ import java.util.function.IntConsumer;
  * alarms of its own, their subjects start with the constant's name.
  */
 enum ItemKind {
-  /** A retained event that is acknowledged before it is on disk. */
+  /** A retained event, which is acknowledged when one node has it on disk. */
   RETAINED("events") {
     @Override
     Object write(Visit at, int item) {

@@ -239,7 +239,6 @@ public final class Replacement implements Callable<Void> {
   private void stranded() throws Exception {
     start(1);
     Host first = fleet.hosts.getFirst();
-    Thread.sleep(Duration.ofSeconds(2)); // Retained events reach the disk once a second.
     first.kill();
     waitsForTheReturnOf(first, fleet.start(fleet.kill(fleet.add())));
   }
@@ -248,7 +247,6 @@ public final class Replacement implements Callable<Void> {
   private void noBootstrap() throws Exception {
     start(1);
     Host first = fleet.hosts.getFirst();
-    Thread.sleep(Duration.ofSeconds(2)); // Retained events reach the disk once a second.
     first.kill();
     Host empty = fleet.start(Host.member(folder, 1, 0, 1).with("bootstrap: false"));
     fleet.start(Host.member(folder, 2, 0, 1).with("bootstrap: false"));
@@ -396,7 +394,6 @@ public final class Replacement implements Callable<Void> {
     others.forEach(fleet::kill);
     Thread.sleep(Duration.ofSeconds(10));
     items.writeAt(cutOff, EnumSet.of(ItemKind.RETAINED, ItemKind.HISTORY, ItemKind.STORE));
-    Thread.sleep(Duration.ofSeconds(2));
     fleet.kill(cutOff);
     others.forEach(fleet::start);
     Thread.sleep(Duration.ofSeconds(10));
@@ -422,7 +419,6 @@ public final class Replacement implements Callable<Void> {
     start(2);
     List<Host> both = List.copyOf(fleet.hosts);
     take(Step.RESTART, both.getLast().with("hand-over-on-stop: 10m"));
-    Thread.sleep(Duration.ofSeconds(2)); // Retained events reach the disk once a second.
     both.getLast().terminate();
     while (!both.getFirst().hasInStore("handing_over_member")) {
       Thread.sleep(1);
@@ -457,7 +453,6 @@ public final class Replacement implements Callable<Void> {
 
   private void cutOff(boolean restarts) throws Exception {
     start(1);
-    Thread.sleep(Duration.ofSeconds(2)); // Retained events reach the disk once a second.
     Host first = fleet.kill(fleet.hosts.getFirst());
     Host empty = fleet.start(Host.member(folder, 1, 0, 1).with("bootstrap: true"));
     fleet.awaitReady(empty);
@@ -471,7 +466,6 @@ public final class Replacement implements Callable<Void> {
         .contains("until it has joined them: 3");
 
     if (restarts) {
-      Thread.sleep(Duration.ofSeconds(2));
       fleet.awaitReady(fleet.start(fleet.kill(empty)));
       items.writeAt(empty);
     }
@@ -487,7 +481,6 @@ public final class Replacement implements Callable<Void> {
   /** The node has fetched the store, but not the MQTT sessions. */
   private void cutOffWhileJoining() throws Exception {
     start(1);
-    Thread.sleep(Duration.ofSeconds(2)); // Retained events reach the disk once a second.
     Host first = fleet.hosts.getFirst();
     Host empty = Host.member(folder, 1, 0, 1);
     CompletableFuture<?> started =
