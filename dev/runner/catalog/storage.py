@@ -41,7 +41,7 @@ TOOLS: list[Tool] = [
         seeds_per_jvm=50,
         details='It prints each failing seed. To replay one with its log: dev/run simulate-incidents 1 SEED'),
     Script(
-        'scripts/spool_trial.py', 'Whether safe-to-stop waits for the events in a Kafka spool',
+        'scripts/spool_trial.py', 'Whether a Kafka spool survives a kill, and safe-to-stop waits for it',
         Smallest('node-trials', '', minutes=2, needs=[NODE, LIBRARIES, KAFKA, program('kcat')]), needs_jdk=True),
     Script(
         'bench/rebuild.py', 'Replacement of every disk on real nodes: speed compared with cp, and call latency',
