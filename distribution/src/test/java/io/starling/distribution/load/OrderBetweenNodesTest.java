@@ -141,8 +141,7 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     for (int i = 0; i < loops; i++) {
       String topic = topic(name);
       new Device(other, "w" + topic, observer(topic, FIRST, SECOND)).subscribe(topic);
-      Device.Will will = new Device.Will(topic, FIRST, 0);
-      Device old = new Device(origin.mqttPort(), topic, Application.USER, will, _ -> {});
+      Device old = withWill(origin, topic, 0);
       steps.add(
           () -> {
             if (dropsFirst) {
@@ -160,8 +159,7 @@ class OrderBetweenNodesTest extends AlarmScenarios {
       String topic = topic("delayed");
       Host next = fleet.hosts.get(i % 2);
       new Device(other, "w" + topic, lastValue(topic, SECOND)).subscribe(topic);
-      Device.Will will = new Device.Will(topic, FIRST, 1);
-      Device old = new Device(origin.mqttPort(), topic, Application.USER, will, _ -> {});
+      Device old = withWill(origin, topic, 1);
       steps.add(
           () -> {
             old.close();
@@ -228,6 +226,50 @@ class OrderBetweenNodesTest extends AlarmScenarios {
         });
   }
 
+  /** A new cluster sends each claim to all nodes, and a stable one asks the claim's steward. */
+  @ParameterizedTest
+  @CsvSource({"1,0", "1,160", "3,0", "3,160"})
+  void onlyTheMovingDeviceWaitsForItsWill(int loopCount, int clusterSeconds) throws Exception {
+    startWith(loopCount);
+    Thread.sleep(Duration.ofSeconds(clusterSeconds));
+    new Device(other, "watcher", observer("mover")).subscribe("com/mover");
+    new Device(other, "neighbor", observer("dropper")).subscribe("com/dropper");
+    withWill(origin, "com/mover", 0);
+    Device dropper = withWill(other, "com/dropper", 0);
+
+    link.hold(origin, selectionOf("realm"));
+    Future<?> move =
+        inBackground(
+            () -> new Device(other, "com/mover", _ -> {}).publish("com/mover", 0, false, SECOND));
+    Thread.sleep(Duration.ofSeconds(2));
+    Future<?> bystander = inBackground(() -> new Device(other, "bystander", _ -> {}));
+    dropper.close();
+    Thread.sleep(MOMENT);
+    assertThat(bystander).as("another device's CONNECT").isDone();
+    assertThat(received.get("dropper")).as("another device's will").containsExactly(FIRST);
+
+    Thread.sleep(DELAY.multipliedBy(2));
+    link.release();
+    bystander.get();
+    move.get();
+    Thread.sleep(MOMENT);
+    assertThat(received.get("mover")).containsExactly(FIRST, SECOND);
+  }
+
+  @Test
+  void aMovingDeviceStopsWaitingForTheWillOfALostNode() throws Exception {
+    startWith(1);
+    withWill(origin, "com/mover", 0);
+
+    link.hold(origin, selectionOf("realm"));
+    Future<?> move = inBackground(() -> new Device(other, "com/mover", _ -> {}));
+    Thread.sleep(MOMENT);
+    origin.kill();
+    Thread.sleep(DELAY);
+
+    assertThat(move).succeedsWithin(Duration.ZERO);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void aDelayedTestamentSurvivesItsNode(int loopCount) throws Exception {
@@ -292,7 +334,7 @@ class OrderBetweenNodesTest extends AlarmScenarios {
   private void startWith(int loopCount) throws Exception {
     loops = loopCount;
     Simulation.current().watchConnections(link);
-    other = start(2, "transport.loops=" + loops);
+    other = start(2, "transport.loops=" + loops, "cluster.link.idle-timeout=1h");
     origin = fleet.hosts.getFirst();
     createRealm();
     change(
@@ -320,6 +362,12 @@ class OrderBetweenNodesTest extends AlarmScenarios {
       devices.add(new Device(origin, name + i, _ -> {}));
     }
     return devices;
+  }
+
+  /** Connects a device whose client id is the topic of its will. */
+  private static Device withWill(Host host, String topic, int delaySeconds) throws Exception {
+    Device.Will will = new Device.Will(topic, FIRST, delaySeconds);
+    return new Device(host.mqttPort(), topic, Application.USER, will, _ -> {});
   }
 
   private WampClient testator(String topic) {

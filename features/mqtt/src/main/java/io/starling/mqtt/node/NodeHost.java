@@ -283,6 +283,11 @@ final class NodeHost implements Host {
   }
 
   @Override
+  public boolean readsWillReports(String node) {
+    return Objects.requireNonNull(channel).readsWillReports(node);
+  }
+
+  @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     SessionCounterpart.publishWill(this, services(), owner, will, () -> storeThread.execute(then));
   }

@@ -14,7 +14,7 @@ public final class Attachment {
   enum State {
     CLAIMING,
     OPEN,
-    /** The connection is gone, but its will can still be on its way. */
+    /** The connection is gone, but can still publish its will. */
     CLOSED,
     RELEASED
   }

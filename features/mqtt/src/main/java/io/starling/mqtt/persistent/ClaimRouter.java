@@ -46,8 +46,8 @@ final class ClaimRouter {
     /** Returns the recent claims that other nodes may not know. */
     List<Claim> recent();
 
-    /** Closes a connection that loses to a claim. The result is true once it is gone. */
-    BooleanSupplier enforce(Claim claim);
+    /** Closes a connection that loses to a node's claim. The answer waits for the result. */
+    BooleanSupplier enforce(String node, Claim claim);
 
     /** Returns whether a will of a claim's session has not reached all nodes yet. */
     boolean hasWillInTransit(Claim claim);
@@ -64,6 +64,7 @@ final class ClaimRouter {
   private final ClaimRegistry registry;
   private final ReleasedClaims released;
   private final Lookups lookups;
+  private final ReportedWills reportedWills;
   private final List<Closing> closing = new ArrayList<>();
 
   // What is still to be sent to each node. Releases wait for the next registration.
@@ -82,6 +83,11 @@ final class ClaimRouter {
     this.registry = new ClaimRegistry(host);
     this.released = new ReleasedClaims(replica, this::unregister, agreement::withdraw);
     this.lookups = new Lookups(replica, claims, this::takeOver);
+    this.reportedWills = new ReportedWills(peers);
+  }
+
+  ReportedWills reportedWills() {
+    return reportedWills;
   }
 
   MemberAgreement agreement() {
@@ -162,6 +168,7 @@ final class ClaimRouter {
       case ClaimMessage.Takeover request -> giveUp(node, request);
       case ClaimMessage.TakenOver reply ->
           reply.stamps().forEach(stamp -> lookups.takenOver(node, stamp, reply.position()));
+      case ClaimMessage.Wills report -> reportedWills.received(node, report);
     }
   }
 
@@ -217,7 +224,7 @@ final class ClaimRouter {
       } else if (request.isForAll()) {
         claims.forgetBefore(claim);
       }
-      closing.add(new Closing(node, claim.stamp(), local.enforce(claim)));
+      closing.add(new Closing(node, claim.stamp(), local.enforce(node, claim)));
     }
   }
 
@@ -228,6 +235,7 @@ final class ClaimRouter {
     agreement.tick();
     lookups.tick();
     released.tick();
+    reportedWills.tick();
   }
 
   /**
@@ -292,6 +300,7 @@ final class ClaimRouter {
   void interrupted(String node) {
     closing.removeIf(each -> each.node().equals(node));
     agreement.interrupted(node);
+    reportedWills.interrupted(node);
   }
 
   private final class Stages implements MemberAgreement.Listener {

@@ -45,7 +45,7 @@ public final class Connections {
   private final Overwrites overwrites;
   private final ClaimRouter router;
   private final AbandonedGroups abandonedGroups;
-  private final WillsInTransit wills = new WillsInTransit();
+  private final WillsInTransit wills;
   private final LongMap<Attachment> attached = new LongMap<>();
 
   Connections(Host host, Replica replica, Quotas quotas, Claims claims, DeliveryMemory memory) {
@@ -56,6 +56,7 @@ public final class Connections {
     this.claims = claims;
     this.duplicates = new DuplicateFilter(replica, claims);
     this.abandonedGroups = new AbandonedGroups(host, replica);
+    this.wills = new WillsInTransit(host, replica.peers());
     this.takeovers = new Takeovers(host, replica, claims, this);
     this.overwrites = new Overwrites(host, replica, this);
     this.router = new ClaimRouter(host, replica, claims, takeovers);
@@ -144,7 +145,7 @@ public final class Connections {
       return;
     }
     switch (result) {
-      case LOCATED -> open(attachment, request);
+      case LOCATED -> openAfterWills(attachment, request);
       case OUTDATED -> claim(attachment, request);
       case UNDECIDED -> claimFromAll(attachment, request);
       case FAILED -> evict(attachment, Client.Eviction.UNAVAILABLE);
@@ -156,7 +157,7 @@ public final class Connections {
       claims.remember(attachment.claim());
     }
     replica.peers().probes().announce(attachment.claim());
-    replica.barrier(then(attachment, () -> open(attachment, request)));
+    replica.barrier(then(attachment, () -> openAfterWills(attachment, request)));
   }
 
   /** Returns a callback that continues unless the connection is gone or the wait has failed. */
@@ -173,14 +174,33 @@ public final class Connections {
     };
   }
 
+  /**
+   * The claim is repeated after another node's will, because that node may have queued it since.
+   */
+  private void openAfterWills(Attachment attachment, Attachment.Request request) {
+    Runnable claimAgain = unlessClosed(attachment, () -> claim(attachment, request));
+    if (wills.contains(attachment.id)) {
+      wills.afterArrival(
+          attachment.id, unlessClosed(attachment, () -> openAfterWills(attachment, request)));
+    } else if (!router.reportedWills().defer(attachment.id, claimAgain)) {
+      open(attachment, request);
+    }
+  }
+
+  private static Runnable unlessClosed(Attachment attachment, Runnable next) {
+    return () -> {
+      if (!attachment.isClosed()) {
+        next.run();
+      }
+    };
+  }
+
   private void open(Attachment attachment, Attachment.Request request) {
     Mailbox mailbox = replica.table().find(attachment.id);
     SessionRecord stored = mailbox == null ? null : mailbox.record();
     SessionRecord earlier = mailbox == null ? null : mailbox.session();
     UserMatch user = earlier == null ? null : UserMatch.of(host, earlier.owner(), request.owner());
-    if (wills.contains(attachment.id)) {
-      openAfterWills(attachment, request);
-    } else if (stored != null && stored.version().epoch() >= attachment.stamp) {
+    if (stored != null && stored.version().epoch() >= attachment.stamp) {
       claim(attachment, request);
     } else if (replica.table().displaced().contains(attachment.id)) {
       evict(attachment, Client.Eviction.UNAVAILABLE);
@@ -195,11 +215,6 @@ public final class Connections {
     } else {
       replace(attachment, request, earlier);
     }
-  }
-
-  private void openAfterWills(Attachment attachment, Attachment.Request request) {
-    wills.afterArrival(
-        attachment.id, () -> then(attachment, () -> open(attachment, request)).accept(true));
   }
 
   private boolean isResumed(SessionRecord earlier, Attachment.Request request) {
@@ -424,10 +439,16 @@ public final class Connections {
         });
   }
 
-  /** The connection's will, if any, has reached all nodes. */
+  /**
+   * The connection publishes nothing more. Its claim lasts until its will has reached all nodes.
+   */
   public void release(Attachment attachment) {
     disconnect(attachment, MessageProperties.ABSENT, true);
     attachment.state = Attachment.State.RELEASED;
+    wills.afterArrival(attachment.id, () -> remove(attachment));
+  }
+
+  private void remove(Attachment attachment) {
     router.release(attachment.claim());
     if (attachment.equals(attached.get(attachment.id))) {
       attached.remove(attachment.id);

@@ -141,6 +141,7 @@ public final class SessionStore implements Closeable {
       housekeeping.tick();
       lacksCopies = replica.lacksCopies();
     }
+    connections.wills().sendArrivals();
     connections.router().run(intake.isIdle());
     trimmer.run();
     connections.exchanges().run();
@@ -384,10 +385,10 @@ public final class SessionStore implements Closeable {
     }
 
     @Override
-    public BooleanSupplier enforce(List<PeerMessage.Claim> remote) {
+    public BooleanSupplier enforce(String node, List<PeerMessage.Claim> remote) {
       // A will that still waits in the intake would be queued after the new connection's messages.
-      BooleanSupplier areClosed = connections.takeovers().enforceAnnounced(remote);
-      return () -> areClosed.getAsBoolean() && intake.isIdle();
+      BooleanSupplier areClosed = connections.takeovers().enforceAnnounced(node, remote);
+      return () -> intake.isIdle() && areClosed.getAsBoolean();
     }
 
     @Override

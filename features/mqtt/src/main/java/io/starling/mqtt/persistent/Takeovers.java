@@ -54,10 +54,11 @@ final class Takeovers implements ClaimRouter.Local {
   }
 
   @Override
-  public BooleanSupplier enforce(Claim claim) {
+  public BooleanSupplier enforce(String node, Claim claim) {
     Attachment loser = evictFor(claim);
+    BooleanSupplier wills = connections.wills().clearance(node, List.of(claim), false);
     return () ->
-        (loser == null || loser.state == Attachment.State.RELEASED) && !hasWillInTransit(claim);
+        (loser == null || loser.state == Attachment.State.RELEASED) && wills.getAsBoolean();
   }
 
   @Override
@@ -65,10 +66,8 @@ final class Takeovers implements ClaimRouter.Local {
     return connections.wills().contains(claim.id());
   }
 
-  /**
-   * Enforces claims that were announced to all nodes. The result is true once all losers are gone.
-   */
-  BooleanSupplier enforceAnnounced(List<Claim> remote) {
+  /** Like {@link #enforce}, for claims that were announced to all nodes. */
+  BooleanSupplier enforceAnnounced(String node, List<Claim> remote) {
     List<Attachment> losers = new ArrayList<>();
     for (Claim claim : remote) {
       if (claim.hasConnection()) {
@@ -80,10 +79,10 @@ final class Takeovers implements ClaimRouter.Local {
         losers.add(loser);
       }
     }
-    List<Claim> afterWills = remote.stream().filter(this::hasWillInTransit).toList();
+    BooleanSupplier wills = connections.wills().clearance(node, remote, true);
     return () ->
         losers.stream().allMatch(loser -> loser.state == Attachment.State.RELEASED)
-            && afterWills.stream().noneMatch(this::hasWillInTransit);
+            && wills.getAsBoolean();
   }
 
   /** A connection that has missed its successor must close, because its will is void. */

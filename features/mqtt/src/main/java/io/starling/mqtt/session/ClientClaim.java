@@ -42,19 +42,14 @@ final class ClientClaim implements Client {
     return () -> session.link().execute(action);
   }
 
-  /**
-   * Keeps new connections waiting until the will has reached all nodes, and then runs an action.
-   */
-  void afterWill(Runnable then) {
+  /** Keeps new connections waiting until the will has reached all nodes. */
+  void willPublished() {
     execute(store -> store.connections().willPublished(attachment));
     session
         .router()
         .afterDelivery(
             session.realm().uri(),
-            () -> {
-              execute(store -> store.connections().willArrived(attachment));
-              session.link().execute(then);
-            });
+            () -> execute(store -> store.connections().willArrived(attachment)));
   }
 
   /** Frees the client id. A new connection on another node waits for that. */

@@ -419,11 +419,8 @@ final class MqttSession extends PacketConnection {
     if (persistent != null) {
       persistent.end();
     }
-    ClientClaim held = claim;
-    if (held != null && hasWill) {
-      held.afterWill(() -> releaseClientId(held));
-    } else if (held != null) {
-      releaseClientId(held);
+    if (claim != null) {
+      releaseClientId(claim);
     }
     if (handle != null) {
       realm.release(this);
@@ -432,6 +429,9 @@ final class MqttSession extends PacketConnection {
 
   /** A successor on another node would be refused a procedure whose route it still has. */
   private void releaseClientId(ClientClaim held) {
+    if (hasWill) {
+      held.willPublished();
+    }
     if (procedures != null && procedures.hasRegistrations()) {
       router().whenRoutesActive(held::release);
     } else {

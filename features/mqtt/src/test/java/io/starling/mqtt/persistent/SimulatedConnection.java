@@ -76,13 +76,15 @@ final class SimulatedConnection implements Client {
   void close() {
     if (!isClosed) {
       isClosed = true;
-      cluster.after(willMillis, () -> process.execute(this::release));
+      process.execute(store -> store.connections().willPublished(attachment));
+      process.execute(store -> store.connections().release(attachment));
+      cluster.after(willMillis, () -> process.execute(this::willArrived));
     }
   }
 
-  private void release(SessionStore store) {
+  private void willArrived(SessionStore store) {
     isReleased = true;
-    store.connections().release(attachment);
+    store.connections().willArrived(attachment);
   }
 
   @Override

@@ -54,6 +54,31 @@ final class WillTest {
   }
 
   @Test
+  void successorWaitsForASlowWillEvenIfLinksBreak() {
+    connect(a).delayWill(40_000);
+    SimulatedConnection second = new SimulatedConnection(cluster, b, "device");
+    cluster.run(5000);
+    a.breakLinks();
+    cluster.run(34_000);
+    assertThat(second.isOpen()).isFalse();
+
+    cluster.run(2000);
+    assertThat(second.isOpen()).isTrue();
+  }
+
+  @Test
+  void nodeThatReadsNoReportsWaitsTwoSecondsForASlowWill() {
+    a.process().withoutWillReports();
+    connect(a).delayWill(40_000);
+    SimulatedConnection second = new SimulatedConnection(cluster, b, "device");
+    cluster.run(1900);
+    assertThat(second.isOpen()).isFalse();
+
+    cluster.run(1200);
+    assertThat(second.isOpen()).isTrue();
+  }
+
+  @Test
   void fencedNodeLeavesTheSessionsOfLostNodesOnline() {
     SimulatedDevice device = new SimulatedDevice(cluster, "device", "t/#", 1);
     device.connect(a);

@@ -46,4 +46,10 @@ public sealed interface ClaimMessage extends PeerMessage {
 
   /** Answers {@link Takeover} for some stamps. The position covers the sender's own changes. */
   record TakenOver(VersionVector position, List<Long> stamps) implements ClaimMessage {}
+
+  /**
+   * Precedes the answer to claims whose sessions have wills in transit, and is sent again when
+   * these wills have reached all nodes.
+   */
+  record Wills(List<Long> ids, boolean haveArrived) implements ClaimMessage {}
 }

@@ -48,6 +48,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
   private static final int HINT = 15;
   private static final int LEAVE = 16;
   private static final int LEAVE_CONFIRMED = 17;
+  private static final int WILLS = 18;
 
   private static final List<PeerMessage.Stage> STAGES = List.of(PeerMessage.Stage.values());
   private static final List<PeerMessage.Verdict> VERDICTS = List.of(PeerMessage.Verdict.values());
@@ -117,6 +118,10 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
         writeVector(out.writeByte(TAKEN_OVER), takenOver.position());
         writeList(out, takenOver.stamps(), ByteBuf::writeLong);
       }
+      case ClaimMessage.Wills wills -> {
+        writeList(out.writeByte(WILLS), wills.ids(), ByteBuf::writeLong);
+        out.writeBoolean(wills.haveArrived());
+      }
       case PlacementMessage.Pull _ -> out.writeByte(PULL);
       case PlacementMessage.Hint hint -> writeVector(out.writeByte(HINT), hint.position());
       case PlacementMessage.Leave leave -> out.writeByte(LEAVE).writeBoolean(leave.isLeaving());
@@ -179,6 +184,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       case TAKEOVER -> new ClaimMessage.Takeover(readClaims(in), in.readBoolean());
       case TAKEN_OVER ->
           new ClaimMessage.TakenOver(readVector(in), readList(in, ByteBuf::readLong));
+      case WILLS -> new ClaimMessage.Wills(readList(in, ByteBuf::readLong), in.readBoolean());
       case PULL -> new PlacementMessage.Pull();
       case HINT -> new PlacementMessage.Hint(readVector(in));
       case LEAVE -> new PlacementMessage.Leave(in.readBoolean());

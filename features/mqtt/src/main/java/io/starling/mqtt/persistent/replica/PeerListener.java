@@ -10,8 +10,8 @@ public interface PeerListener {
   /** Returns the claims of this node's connections, for the start of a round. */
   List<PeerMessage.Claim> claims();
 
-  /** Closes the connections that lose to some claims. The result is true once they are gone. */
-  BooleanSupplier enforce(List<PeerMessage.Claim> claims);
+  /** Closes the connections that lose to a node's probe. The answer waits for the result. */
+  BooleanSupplier enforce(String node, List<PeerMessage.Claim> claims);
 
   /** Handles a message about the claims that do not go to all nodes. */
   void received(String node, ClaimMessage message);

@@ -214,6 +214,16 @@ public final class Peers {
     }
   }
 
+  /** Asks a node for its status. Returns false if the node is not responsive. */
+  public boolean ping(String node) {
+    Peer peer = all.get(node);
+    if (peer == null || !responsive.contains(peer)) {
+      return false;
+    }
+    peer.ping();
+    return true;
+  }
+
   void restartAll() {
     all.values().forEach(peer -> startRound(peer, clock.next()));
   }
@@ -346,7 +356,7 @@ public final class Peers {
         orphans.requestFrom(peer);
       }
       case PeerMessage.Probe probe -> {
-        peer.probed(probe.number(), listener.enforce(probe.claims()));
+        peer.probed(probe.number(), listener.enforce(peer.name(), probe.claims()));
         flush(peer);
       }
       case PlacementMessage.Pull _ -> flush(peer);
