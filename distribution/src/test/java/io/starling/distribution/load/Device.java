@@ -21,6 +21,9 @@ import java.util.function.IntConsumer;
 /** One MQTT 3.1.1 connection of a persistent session, whose messages are small numbers. */
 public final class Device extends ChannelInboundHandlerAdapter {
 
+  /** Stands for an empty payload, which clears a retained message. */
+  static final int EMPTY = Integer.MIN_VALUE;
+
   private static final int CONNECT = 0x10;
   private static final int CONNACK = 0x20;
   private static final int PUBLISH = 0x30;
@@ -95,7 +98,7 @@ public final class Device extends ChannelInboundHandlerAdapter {
   /** Publishes a message, and does not wait for its acknowledgement. */
   void publish(String topic, int qos, boolean retain, int value) {
     ByteBuf body = qos == 0 ? text(topic) : text(topic).writeShort(++lastPacketId);
-    body.writeCharSequence(Integer.toString(value), UTF_8);
+    body.writeCharSequence(value == EMPTY ? "" : Integer.toString(value), UTF_8);
     send(PUBLISH | qos << 1 | (retain ? 1 : 0), body);
   }
 
@@ -137,7 +140,7 @@ public final class Device extends ChannelInboundHandlerAdapter {
           if ((header & 0x06) != 0) {
             send(PUBACK, Unpooled.buffer().writeShort(body.readShort()));
           }
-          receiver.accept(Integer.parseInt(body.toString(UTF_8)));
+          receiver.accept(body.isReadable() ? Integer.parseInt(body.toString(UTF_8)) : EMPTY);
         }
         case PUBACK, DISCONNECT -> {}
         default -> throw new AssertionError("unexpected packet type " + type);

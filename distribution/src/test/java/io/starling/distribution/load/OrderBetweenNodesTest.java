@@ -61,7 +61,8 @@ class OrderBetweenNodesTest extends AlarmScenarios {
   @CsvSource({"1,realm", "1,no realm", "3,realm", "3,no realm", "3,0", "3,1", "3,2"})
   void everyFeatureKeepsItsOrder(int loopCount, String queue) throws Exception {
     startWith(loopCount);
-    aNewSubscriptionGetsTheCurrentRetainedValue();
+    aNewSubscriptionEndsWithTheCurrentRetainedValue(SECOND);
+    aNewSubscriptionEndsWithTheCurrentRetainedValue(Device.EMPTY);
     qos1FollowsAnEarlierQos0();
     aBacklogFollowsAnEarlierQos0();
     aWillPrecedesTheNextConnection("moves", other, false);
@@ -91,14 +92,17 @@ class OrderBetweenNodesTest extends AlarmScenarios {
                 (name, values) -> all.assertThat(received.get(name)).as(name).isEqualTo(values)));
   }
 
-  private void aNewSubscriptionGetsTheCurrentRetainedValue() throws Exception {
-    for (Device publisher : onEachLoop("setter")) {
+  /** A device that has no value, or whose value was cleared, counts as empty. */
+  private void aNewSubscriptionEndsWithTheCurrentRetainedValue(int current) throws Exception {
+    for (Device publisher : onEachLoop("setter" + current)) {
       String topic = topic("retained");
       publisher.publish(topic, 1, true, FIRST);
-      Device device = new Device(other, topic, observer(topic, SECOND));
+      IntConsumer last = lastValue(topic, current);
+      last.accept(Device.EMPTY);
+      Device device = new Device(other, topic, last);
       steps.add(
           () -> {
-            publisher.publish(topic, 1, true, SECOND);
+            publisher.publish(topic, 1, true, current);
             Thread.sleep(MOMENT);
             device.subscribe(topic);
           });
@@ -268,6 +272,29 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     Thread.sleep(DELAY);
 
     assertThat(move).succeedsWithin(Duration.ZERO);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aDeviceWithoutAWillDoesNotWaitForItsRealmsBacklog(int loopCount) throws Exception {
+    startWith(loopCount);
+    new Device(other, "setter", _ -> {}).publish("com/value", 1, true, FIRST);
+    Device device = new Device(other, "device", observer("value"));
+    Thread.sleep(MOMENT);
+
+    link.hold(origin, selectionOf("realm"));
+    Future<?> subscription = inBackground(() -> device.subscribe("com/value"));
+    Thread.sleep(MOMENT);
+    assertThat(subscription).as("SUBSCRIBE").succeedsWithin(Duration.ZERO);
+    assertThat(received.get("value")).containsExactly(FIRST);
+
+    Future<?> takeover = inBackground(() -> new Device(other, "setter", _ -> {}));
+    Thread.sleep(MOMENT.plusSeconds(2));
+    assertThat(takeover).as("CONNECT").succeedsWithin(Duration.ZERO);
+
+    link.release();
+    Thread.sleep(MOMENT);
+    assertThat(received.get("value")).containsExactly(FIRST);
   }
 
   @ParameterizedTest

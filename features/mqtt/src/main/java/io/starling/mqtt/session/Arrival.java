@@ -11,11 +11,14 @@ import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.router.port.Principal;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Takes over the client id for an authenticated client, restores its session, and accepts it. */
 final class Arrival {
+
+  private static final Duration LAST_EVENTS_TIME = Duration.ofSeconds(2);
 
   private final MqttSession session;
   private final Packet.Connect connect;
@@ -52,17 +55,15 @@ final class Arrival {
   }
 
   /**
-   * Runs on the loop of the previous session, once that has handled the packets it has read. Its
-   * will reaches every node before this client is accepted, so that it cannot arrive after anything
-   * that this client publishes.
+   * Runs on the loop of the previous session, once that has handled the packets it has read. The
+   * fence lets its last events precede this client's, and the store waits for its will.
    */
   private void takeOver(MqttSession previous) {
     try {
       previous.evict(Client.Eviction.TAKEN_OVER, session.link().origin());
     } finally {
-      previous
-          .router()
-          .afterDelivery(session.realm().uri(), () -> session.link().execute(this::claim));
+      FenceWait wait = new FenceWait(previous, _ -> session.link().execute(this::claim));
+      previous.router().afterDelivery(session.realm().uri(), wait.start(LAST_EVENTS_TIME));
     }
   }
 

@@ -4,6 +4,7 @@ import io.starling.mqtt.packet.Packet;
 import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.persistent.state.Subscription;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,8 @@ final class FilterRequest {
    * A filter can search many retained messages, so other connections get a turn after this time.
    */
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  private static final Duration VALUES_TIME = Duration.ofMillis(250);
 
   @FunctionalInterface
   private interface Step {
@@ -157,9 +160,15 @@ final class FilterRequest {
   /** A value that was published before the subscription was stored can still be on its way. */
   private void awaitRetainedValues() {
     hasAwaitedValues = true;
-    session
-        .router()
-        .afterArrival(session.realm().uri(), () -> session.link().execute(this::proceed));
+    FenceWait wait = new FenceWait(session, this::replay);
+    session.router().afterArrival(session.realm().uri(), wait.start(VALUES_TIME));
+  }
+
+  private void replay(FenceWait wait) {
+    if (!wait.hasPassed()) {
+      session.subscriptions().replayEarly(wait);
+    }
+    proceed();
   }
 
   /** Continues later if the turn is over, and returns whether it is. */

@@ -95,10 +95,7 @@ final class PersistentSession {
       }
       order.hold(delivery);
     } else if (event.details().retained()) {
-      order().expectReplay(publication, message.topic().uri());
-      Receivers lists = session.handle().receiversOfRetained(message.topic().uri(), publication);
-      Provenance provenance = Provenance.of(publication, lists);
-      claim.execute(store -> store.intake().enqueue(attachment, delivery, provenance));
+      enqueue(event, delivery);
     } else {
       order().expectLive(publication, message.topic().uri(), message.retain());
       if (steps != null && isNext(publication)) {
@@ -106,6 +103,16 @@ final class PersistentSession {
       }
     }
     return SendResult.SENT;
+  }
+
+  /** Queues a retained event for this session only. */
+  void enqueue(Event event, Delivery delivery) {
+    long publication = event.publication();
+    Uri topic = delivery.message().topic().uri();
+    order().expectReplay(publication, topic);
+    Receivers lists = session.handle().receiversOfRetained(topic, publication);
+    Provenance provenance = Provenance.of(publication, lists);
+    claim.execute(store -> store.intake().enqueue(attachment, delivery, provenance));
   }
 
   private DeliveryOrder order() {

@@ -46,6 +46,9 @@ final class Subscriptions {
   /** The filters whose retained messages wait for their stored subscription. */
   private @Nullable Queue<TopicFilter> deferredReplays;
 
+  /** Exists only while a fence is late. */
+  private @Nullable EarlyReplays earlyReplays;
+
   /** Whether the events that arrive now are the client's own. */
   private boolean isPublishing;
 
@@ -203,6 +206,24 @@ final class Subscriptions {
     session.handle().replayRetained(pattern.uri(), pattern.match());
   }
 
+  /** The deferred replays start before their fence has passed. */
+  void replayEarly(FenceWait fence) {
+    EarlyReplays early = earlyReplays == null ? new EarlyReplays() : earlyReplays;
+    earlyReplays = early;
+    early.add(Objects.requireNonNull(deferredReplays));
+    fence.whenPassed(() -> replayAgain(early));
+  }
+
+  private void replayAgain(EarlyReplays early) {
+    List<TopicFilter> outdated = early.passed();
+    earlyReplays = early.awaitsFence() ? early : null;
+    for (TopicFilter pattern : outdated) {
+      if (session.isConnected() && filters.get(pattern) != null) {
+        session.handle().replayRetained(pattern.uri(), pattern.match());
+      }
+    }
+  }
+
   private void add(Filter filter, boolean replays) {
     filters.put(filter);
     usesNoLocal |= filter.options().noLocal();
@@ -321,9 +342,17 @@ final class Subscriptions {
             ? merged(message, overlap.filters())
             : through(via, message, isReplayed);
     PersistentSession persistent = session.persistent();
-    return persistent == null
-        ? session.outbound().send(delivery, frames)
-        : persistent.deliver(event, delivery, frames);
+    if (persistent == null) {
+      return session.outbound().send(delivery, frames);
+    }
+    boolean changesValue = message.retain() && !isReplayed && delivery.qos() > 0;
+    if (changesValue
+        && earlyReplays != null
+        && earlyReplays.changed(overlapOf(topic).filters())
+        && message.payload().length == 0) {
+      persistent.enqueue(event, delivery); // No replay shows that a value was cleared.
+    }
+    return persistent.deliver(event, delivery, frames);
   }
 
   boolean matches(Uri topic) {
