@@ -260,20 +260,6 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     assertThat(received.get("mover")).containsExactly(FIRST, SECOND);
   }
 
-  @Test
-  void aMovingDeviceStopsWaitingForTheWillOfALostNode() throws Exception {
-    startWith(1);
-    withWill(origin, "com/mover", 0);
-
-    link.hold(origin, selectionOf("realm"));
-    Future<?> move = inBackground(() -> new Device(other, "com/mover", _ -> {}));
-    Thread.sleep(MOMENT);
-    origin.kill();
-    Thread.sleep(DELAY);
-
-    assertThat(move).succeedsWithin(Duration.ZERO);
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void aDeviceWithoutAWillDoesNotWaitForItsRealmsBacklog(int loopCount) throws Exception {

@@ -67,6 +67,18 @@ final class WillTest {
   }
 
   @Test
+  void successorStopsWaitingForTheWillOfALostNode() {
+    connect(a).delayWill(40_000);
+    SimulatedConnection second = new SimulatedConnection(cluster, b, "device");
+    cluster.run(5000);
+
+    a.kill();
+    cluster.run(12_000);
+
+    assertThat(second.isOpen()).isTrue();
+  }
+
+  @Test
   void nodeThatReadsNoReportsWaitsTwoSecondsForASlowWill() {
     a.process().withoutWillReports();
     connect(a).delayWill(40_000);
