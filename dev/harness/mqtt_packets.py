@@ -1,6 +1,7 @@
 """The few MQTT 3.1.1 packets that benchmarks send without a client library. Each is shorter than 128 bytes."""
 
 CLEAN_SESSION = 0x02
+WILL = 0x04
 USER_AND_PASSWORD = 0xC0
 KEEP_ALIVE_SECONDS = 1024
 
@@ -11,9 +12,11 @@ def connect(client_id: str, *user_and_password: str) -> bytes:
     return _packet(0x10, _string('MQTT') + bytes([4, flags]) + KEEP_ALIVE_SECONDS.to_bytes(2) + payload)
 
 
-def resume(client_id: str) -> bytes:
+def resume(client_id: str, *will_topic_and_payload: str) -> bytes:
     """CONNECT for a persistent session."""
-    return _packet(0x10, _string('MQTT') + bytes([4, 0]) + KEEP_ALIVE_SECONDS.to_bytes(2) + _string(client_id))
+    flags = WILL if will_topic_and_payload else 0
+    payload = b''.join(_string(text) for text in (client_id, *will_topic_and_payload))
+    return _packet(0x10, _string('MQTT') + bytes([4, flags]) + KEEP_ALIVE_SECONDS.to_bytes(2) + payload)
 
 
 def subscribe(topic: str) -> bytes:
