@@ -20,14 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class SessionServices implements SessionPeers.Services {
 
   private final Loop loop;
-
   private final EventFences fences;
   private final Function<Uri, @Nullable LocalRealm> realms;
 
   SessionServices(Loop loop, EventFences fences, Function<Uri, @Nullable LocalRealm> realms) {
-
     this.loop = loop;
-
     this.fences = fences;
     this.realms = realms;
   }

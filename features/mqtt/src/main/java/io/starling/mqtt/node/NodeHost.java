@@ -100,6 +100,10 @@ final class NodeHost implements Host {
     channel = new StoreChannel(started, sessions);
   }
 
+  private StoreChannel channel() {
+    return Objects.requireNonNull(channel);
+  }
+
   private SessionPeers.Services services() {
     return Objects.requireNonNull(services);
   }
@@ -179,14 +183,13 @@ final class NodeHost implements Host {
 
   @Override
   public void send(String to, byte[] message) {
-    Objects.requireNonNull(channel).send(to, message);
+    channel().send(to, message);
   }
 
   @Override
   public BooleanSupplier replyDeadline(String node, long replyMillis) {
     AtomicBoolean isOverdue = new AtomicBoolean();
-    Objects.requireNonNull(channel)
-        .whenOverdue(node, Duration.ofMillis(replyMillis), () -> isOverdue.set(true));
+    channel().whenOverdue(node, Duration.ofMillis(replyMillis), () -> isOverdue.set(true));
     return isOverdue::get;
   }
 
@@ -279,12 +282,12 @@ final class NodeHost implements Host {
 
   @Override
   public void afterEventsOf(String node, String realm, Runnable then) {
-    Objects.requireNonNull(channel).afterEventsOf(node, realm, then);
+    channel().afterEventsOf(node, realm, then);
   }
 
   @Override
   public boolean readsWillReports(String node) {
-    return Objects.requireNonNull(channel).readsWillReports(node);
+    return channel().readsWillReports(node);
   }
 
   @Override

@@ -186,7 +186,6 @@ final class Housekeeping {
 
   /** The will is removed after its publication, so a crash can repeat it but not lose it. */
   private void publishWill(long id, SessionRecord record, DelayedWill will) {
-
     if (!replica.peers().isComplete()) {
       claims.publishedBlindly(id, replica.clock().next());
     }

@@ -28,8 +28,18 @@ import org.jspecify.annotations.Nullable;
 /** The QoS 1 and 2 traffic of a persistent session, between its connection and the store. */
 final class PersistentSession {
 
-  /** Sends a packet from the store, or does what must follow the packets before it. */
-  private record Step(Client.@Nullable Outgoing packet, Runnable action) {}
+  /** A packet from the store, or an action that must follow the packets before it. */
+  private record Step(Client.@Nullable Outgoing packet, Runnable action) {
+
+    /** Returns null for an action, and for PUBREL. */
+    @Nullable Content content() {
+      return packet == null ? null : packet.content();
+    }
+
+    StoredMessage entry() {
+      return Objects.requireNonNull(Objects.requireNonNull(packet).entry());
+    }
+  }
 
   private final MqttSession session;
   private final ClientClaim claim;
@@ -98,7 +108,7 @@ final class PersistentSession {
       enqueue(event, delivery);
     } else {
       order().expectLive(publication, message.topic().uri(), message.retain());
-      if (steps != null && isNext(publication)) {
+      if (isNext(publication)) {
         session.link().execute(this::proceed);
       }
     }
@@ -169,7 +179,7 @@ final class PersistentSession {
   }
 
   private void proceed() {
-    while (steps != null && session.isConnected() && passes(steps.element().packet())) {
+    while (steps != null && session.isConnected() && passes(steps.element())) {
       Step next = steps.remove();
       steps = steps.isEmpty() ? null : steps;
       next.action().run();
@@ -179,8 +189,7 @@ final class PersistentSession {
   }
 
   private boolean isNext(long publication) {
-    Client.Outgoing next = Objects.requireNonNull(steps).element().packet();
-    Content content = next == null ? null : next.content();
+    Content content = steps == null ? null : steps.element().content();
     return content != null && content.provenance().publication() == publication;
   }
 
@@ -188,12 +197,12 @@ final class PersistentSession {
    * Returns whether a packet overtakes no QoS 0 message. The router's event for it proves that, but
    * may never come, so it otherwise starts a fence.
    */
-  private boolean passes(Client.@Nullable Outgoing packet) {
-    Content content = packet == null ? null : packet.content();
+  private boolean passes(Step step) {
+    Content content = step.content();
     if (content == null || content.isReplay() || (order != null && order.expects(content))) {
       return true;
     }
-    StoredMessage entry = Objects.requireNonNull(Objects.requireNonNull(packet).entry());
+    StoredMessage entry = step.entry();
     if (session.realm().service().sessions().store().routedEvents().reach(entry)) {
       return true;
     }

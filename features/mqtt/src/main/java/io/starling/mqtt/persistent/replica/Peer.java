@@ -72,6 +72,10 @@ final class Peer {
   private final String name;
   private final Environment environment;
   private final LogicalClock clock;
+
+  /** Whether the peer counts as unresponsive until its first message. */
+  private final boolean isNewcomer;
+
   private Round round = new Round(0);
   private long origin;
 
@@ -83,7 +87,6 @@ final class Peer {
   /** Null until an answer is late. */
   private @Nullable BooleanSupplier isOverdue;
 
-  private boolean isNewcomer;
   private boolean isWaiting;
   private boolean owesStatus;
   private boolean isPingDue;
@@ -95,10 +98,11 @@ final class Peer {
   private long answeredProbe;
   private long passedProbe;
 
-  Peer(String name, Environment environment, LogicalClock clock) {
+  Peer(String name, Environment environment, LogicalClock clock, boolean isNewcomer) {
     this.name = name;
     this.environment = environment;
     this.clock = clock;
+    this.isNewcomer = isNewcomer;
     heard();
   }
 
@@ -135,11 +139,6 @@ final class Peer {
       isOverdue = environment.replyDeadline(name, Math.max(0, millis - waited));
     }
     return isOverdue.getAsBoolean();
-  }
-
-  /** Lets the peer count as unresponsive until its first message. */
-  void markAsNewcomer() {
-    isNewcomer = true;
   }
 
   /** Returns whether the peer is a newcomer whose store has not started yet. */

@@ -144,12 +144,9 @@ public final class Peers {
     }
     for (String name : new TreeSet<>(names)) {
       if (!all.containsKey(name)) {
-        Peer peer = new Peer(name, environment, clock);
+        Peer peer = new Peer(name, environment, clock, canContinue);
         if (all.isEmpty() && turnMillis < searchEndMillis) {
           partialSearchEndMillis = turnMillis + PARTIAL_SEARCH_MILLIS;
-        }
-        if (canContinue) {
-          peer.markAsNewcomer();
         }
         all.put(name, peer);
         startRound(peer, clock.next());
