@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,9 @@ final class BridgePositions {
 
   private static final Duration VALIDITY = Duration.ofMillis(500);
 
-  private record Collected(long edits, long nanos, Map<Name, List<Place>> byHistory) {}
+  private record Group(Name history, boolean isAwaited) {}
+
+  private record Collected(long edits, long nanos, Map<Group, List<Place>> groups) {}
 
   private final SecurityDirectory directory;
   private final OtherFeatures features;
@@ -43,20 +44,28 @@ final class BridgePositions {
     edits.incrementAndGet();
   }
 
-  /** Returns other positions in a history, followed by those of its bridges. */
-  List<Place> addedTo(List<Place> others, Name history) {
+  /** Returns the positions for which a history with {@code full: refuse} waits. */
+  List<Place> awaited(Name history) {
+    return of(new Group(history, true));
+  }
+
+  /** Returns the positions of the entries that are durable only by default. */
+  List<Place> unawaited(Name history) {
+    return of(new Group(history, false));
+  }
+
+  private List<Place> of(Group group) {
     Collected known = latest;
     long now = System.nanoTime();
     if (known == null || known.edits != edits.get() || now - known.nanos >= VALIDITY.toNanos()) {
       known = new Collected(edits.get(), now, collect());
       latest = known;
     }
-    List<Place> own = known.byHistory.get(history);
-    return own == null ? others : Stream.concat(others.stream(), own.stream()).toList();
+    return known.groups.getOrDefault(group, List.of());
   }
 
-  private Map<Name, List<Place>> collect() {
-    Map<Name, List<Place>> all = new HashMap<>();
+  private Map<Group, List<Place>> collect() {
+    Map<Group, List<Place>> all = new HashMap<>();
     for (SavedPosition saved : features.savedPositions()) {
       Realm realm = directory.realm(saved.realm());
       List<HistorySettings> durable =
@@ -64,7 +73,8 @@ final class BridgePositions {
       HistorySettings history = saved.place().historyAmong(durable, saved.match(), saved.topic());
       if (history != null) {
         Name name = new Name(saved.realm(), history.match(), history.uri());
-        all.computeIfAbsent(name, _ -> new ArrayList<>()).add(saved.place());
+        all.computeIfAbsent(new Group(name, saved.isAwaited()), _ -> new ArrayList<>())
+            .add(saved.place());
       }
     }
     return all;

@@ -79,7 +79,7 @@ public final class EventFeature implements Feature, StoredData {
    * Makes the feature of a node, and reads the retained events.
    *
    * @param consumers returns the saved positions of a history's consumers
-   * @param deadLetters see {@link HistoryContext#deadLetters}
+   * @param deadLetters returns the positions before the dead letters in a history
    */
   public EventFeature(
       EventSettings settings,
@@ -122,12 +122,12 @@ public final class EventFeature implements Feature, StoredData {
 
               @Override
               public List<Place> readers(Name history) {
-                return bridges.addedTo(consumers.apply(history), history);
+                return concat(consumers.apply(history), bridges.awaited(history));
               }
 
               @Override
-              public List<Place> deadLetters(Name history) {
-                return deadLetters.apply(history);
+              public List<Place> unawaitedReaders(Name history) {
+                return concat(deadLetters.apply(history), bridges.unawaited(history));
               }
 
               @Override
@@ -205,6 +205,10 @@ public final class EventFeature implements Feature, StoredData {
   @Override
   public Explainer explainer() {
     return recoverable;
+  }
+
+  private static List<Place> concat(List<Place> first, List<Place> second) {
+    return second.isEmpty() ? first : Stream.concat(first.stream(), second.stream()).toList();
   }
 
   @Override

@@ -72,7 +72,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
    * What a history gets from the storage when it is opened.
    *
    * @param readers see {@link HistoryContext#readers}
-   * @param deadLetters see {@link HistoryContext#deadLetters}
+   * @param unawaitedReaders see {@link HistoryContext#unawaitedReaders}
    * @param lateEvents inspects the events of older generations
    */
   record OpenHistory(
@@ -82,7 +82,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
       ReplicatedLog.Setup setup,
       HistoryNetwork network,
       Supplier<List<Place>> readers,
-      Supplier<List<Place>> deadLetters,
+      Supplier<List<Place>> unawaitedReaders,
       Generations.Inspection lateEvents) {}
 
   private final HistoryFolders folders;
@@ -169,7 +169,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
         setup,
         network,
         () -> context.readers(name),
-        () -> context.deadLetters(name),
+        () -> context.unawaitedReaders(name),
         removed.lateEventsOf(name));
   }
 

@@ -40,13 +40,16 @@ public interface HistoryContext {
     return Redaction.NONE;
   }
 
-  /** Returns the saved positions of the consumers and bridges that read a history. */
+  /** Returns the saved positions for which a history with {@code full: refuse} waits. */
   default List<Place> readers(Name history) {
     return List.of();
   }
 
-  /** Returns the positions before the dead letters that consumers keep in a history. */
-  default List<Place> deadLetters(Name history) {
+  /**
+   * Returns the positions that only keep events from expiring by the default age. They belong to
+   * dead letters, and to bridge entries that are durable by default.
+   */
+  default List<Place> unawaitedReaders(Name history) {
     return List.of();
   }
 

@@ -257,7 +257,7 @@ final class HistoryWriter implements LogUser<Entry> {
     ExpiryHold known = expiryHold;
     if (known == null || known.second != second) {
       List<Place> positions = new ArrayList<>(history.readers().get());
-      positions.addAll(history.deadLetters().get());
+      positions.addAll(history.unawaitedReaders().get());
       known = new ExpiryHold(second, new Unprocessed(positions));
       expiryHold = known;
     }

@@ -286,7 +286,7 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
   }
 
   @Override
-  public List<Place> deadLetters(EventStorage.Name history) {
+  public List<Place> unawaitedReaders(EventStorage.Name history) {
     return deadLetters;
   }
 

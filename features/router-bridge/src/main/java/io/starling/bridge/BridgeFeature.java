@@ -8,9 +8,7 @@ import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
-import io.starling.bridge.document.Direction;
 import io.starling.bridge.document.DurableEntry;
-import io.starling.bridge.document.Share;
 import io.starling.bridge.document.SpanDocument;
 import io.starling.bridge.document.StoredBridge;
 import io.starling.kit.Condition;
@@ -136,18 +134,16 @@ public final class BridgeFeature implements Feature {
       Document<StoredBridge> bridge, SpanDocument shared, List<HistoryReader> all) {
     Ledger ledger = bridges.ledger(bridge.content().id(shared));
     Map<String, String> positions = bridges.positions(bridge, shared);
-    for (Share share : shared.topics()) {
-      if (share.direction().isOut() && share.durability().isDurable()) {
-        DurableEntry entry = DurableEntry.of(Direction.OUT, share, shared);
-        String position = positions.get(entry.key());
-        if (position != null) {
-          all.add(
-              Backlog.of(bridges::router, shared.realm(), entry.match(), entry.source(), position)
-                  .asReader(
-                      "bridge " + bridge.id(),
-                      share.durability(),
-                      events -> ledger.deleted(entry.uri(), events)));
-        }
+    for (var outgoing : DurableEntry.outgoingOf(shared).entrySet()) {
+      DurableEntry entry = outgoing.getKey();
+      String position = positions.get(entry.key());
+      if (position != null) {
+        all.add(
+            Backlog.of(bridges::router, shared.realm(), entry.match(), entry.source(), position)
+                .asReader(
+                    "bridge " + bridge.id(),
+                    outgoing.getValue(),
+                    events -> ledger.deleted(entry.uri(), events)));
       }
     }
   }

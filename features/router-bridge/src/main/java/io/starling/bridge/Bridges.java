@@ -21,6 +21,7 @@ import io.starling.kit.document.Edit;
 import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.history.Clearings;
+import io.starling.kit.history.Durability;
 import io.starling.kit.history.DurabilityDefaults;
 import io.starling.kit.job.Job;
 import io.starling.kit.job.JobReports;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -289,9 +291,13 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     for (Document<StoredBridge> bridge : documents.all()) {
       for (SpanDocument shared : bridge.content().bridge().realms()) {
         if (serves(bridge, shared.realm())) {
+          Map<DurableEntry, Durability> outgoing = DurableEntry.outgoingOf(shared);
           backlogs(shared, services.places().of(bridge.content(), shared))
-              .values()
-              .forEach(backlog -> all.add(backlog.positionIn(shared.realm())));
+              .forEach(
+                  (entry, backlog) ->
+                      all.add(
+                          backlog.positionIn(
+                              shared.realm(), Objects.requireNonNull(outgoing.get(entry)))));
         }
       }
     }

@@ -46,6 +46,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,7 +81,7 @@ final class Span {
   /** After an outage of this length, the remote side is tried less often. */
   private static final Duration LONG_OUTAGE = Duration.ofMinutes(10);
 
-  /** How often a quiet entry passes other events, unless its history refuses publications. */
+  /** How often a quiet entry passes other events, unless a full history would wait for it. */
   private static final Duration IDLE_PERIOD = Duration.ofMinutes(1);
 
   /** What all spans of a node use. */
@@ -183,13 +184,17 @@ final class Span {
     }
     boolean isDue = System.nanoTime() - idleSearchNanos >= IDLE_PERIOD.toNanos();
     idleSearchNanos = isDue ? System.nanoTime() : idleSearchNanos;
-    idleSearch =
-        CompletableFuture.allOf(
-            DurableEntry.allOf(shared).stream()
-                .filter(entry -> entry.direction() == Direction.OUT)
-                .filter(it -> isDue || DurableHistories.mayRefuse(realm, it.match(), it.source()))
-                .map(this::passOtherEvents)
-                .toArray(CompletableFuture[]::new));
+    List<CompletableFuture<?>> searches = new ArrayList<>();
+    DurableEntry.outgoingOf(shared)
+        .forEach(
+            (entry, durability) -> {
+              if (isDue
+                  || (durability.isAwaited()
+                      && DurableHistories.mayRefuse(realm, entry.match(), entry.source()))) {
+                searches.add(passOtherEvents(entry));
+              }
+            });
+    idleSearch = CompletableFuture.allOf(searches.toArray(CompletableFuture[]::new));
   }
 
   private CompletableFuture<?> passOtherEvents(DurableEntry entry) {

@@ -215,9 +215,17 @@ final class HistoryDependents {
   void warnOfUnprotected(AdminCall call, HistorySettings history) {
     for (HistoryReader reader : readers) {
       HistorySettings own = position(reader).historyAmong(durable, reader.match(), reader.topic());
-      if (reader.isAwaited()
-          && covers(history, reader)
-          && own != null
+      if (own == null || !covers(history, reader)) {
+        continue;
+      }
+      if (!reader.needsHistory()) {
+        call.warn(
+            "'full: refuse' protects "
+                + reader.label()
+                + " only if its entry for "
+                + reader.topic()
+                + " has 'durable: true'");
+      } else if (reader.isAwaited()
           && own.full() != Full.REFUSE
           && !name(own).equals(name(history))) {
         call.warn(

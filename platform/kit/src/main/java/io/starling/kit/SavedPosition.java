@@ -10,8 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a bridge's outgoing entry would continue after a restart. Its history can keep the events
  * after that position.
+ *
+ * @param isAwaited whether a history with {@code full: refuse} waits for the entry. Otherwise the
+ *     position only keeps events from expiring by the default age
  */
-public record SavedPosition(Uri realm, MatchPolicy match, Uri topic, Place place) {
+public record SavedPosition(
+    Uri realm, MatchPolicy match, Uri topic, Place place, boolean isAwaited) {
 
   /** Returns a position at or before a start. */
   public static Place placeOf(@Nullable Start start) {

@@ -5,8 +5,10 @@ import io.starling.router.memory.TopicMatch;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * One direction of a durable entry, which has one position.
@@ -41,6 +43,17 @@ public record DurableEntry(
       }
       if (share.direction().isIn() && share.delivery(Direction.IN) == Delivery.DURABLE) {
         all.add(of(Direction.IN, share, shared));
+      }
+    }
+    return all;
+  }
+
+  /** Returns the durable outgoing entries of a realm, and why they are durable. */
+  public static Map<DurableEntry, Durability> outgoingOf(SpanDocument shared) {
+    Map<DurableEntry, Durability> all = new LinkedHashMap<>();
+    for (Share share : shared.topics()) {
+      if (share.direction().isOut() && share.durability().isDurable()) {
+        all.put(of(Direction.OUT, share, shared), share.durability());
       }
     }
     return all;

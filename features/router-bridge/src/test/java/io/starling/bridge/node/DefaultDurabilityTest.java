@@ -166,7 +166,7 @@ class DefaultDurabilityTest {
 
   @Test
   void aFullHistoryWaitsForTheBridgeButNotForEventsThatItDoesNotForward() {
-    load(Map.of("uri", "com.few.sold"));
+    load(Map.of("uri", "com.few.sold", "durable", true));
     for (int i = 0; i < 5; i++) {
       publish("com.few.other", i);
     }
@@ -184,5 +184,18 @@ class DefaultDurabilityTest {
         IntStream.rangeClosed(0, accepted)
             .mapToObj(i -> "com.few.sold " + i)
             .toArray(String[]::new));
+  }
+
+  @Test
+  void aFullHistoryRefusesNothingForAnEntryThatIsDurableOnlyByDefault() {
+    load(Map.of("uri", "com.few.sold"));
+    pause();
+    for (int i = 0; i < 10; i++) {
+      assertThat(tryPublish(shop, "com.few.sold", i)).as("publication %d", i).isTrue();
+    }
+
+    resume();
+    awaitArrival("com.few.sold 7", "com.few.sold 8", "com.few.sold 9");
+    awaitStatus("durable_lost", 7L);
   }
 }

@@ -129,8 +129,9 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
   }
 
   /** Returns where this backlog of a realm starts. */
-  public SavedPosition positionIn(Uri realm) {
-    return new SavedPosition(realm, match, topic, SavedPosition.placeOf(start));
+  public SavedPosition positionIn(Uri realm, Durability durability) {
+    return new SavedPosition(
+        realm, match, topic, SavedPosition.placeOf(start), durability.isAwaited());
   }
 
   /**
@@ -161,7 +162,7 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
 
     @Override
     public boolean isAwaited() {
-      return true;
+      return durability.isAwaited();
     }
 
     @Override

@@ -36,6 +36,14 @@ public enum Durability {
     return this == LIVE_BY_DEFAULT || this == DURABLE_BY_DEFAULT;
   }
 
+  /**
+   * Returns whether a history with {@code full: refuse} waits for the entry. A document must ask
+   * for that, or a forgotten bridge would stop all publishers.
+   */
+  public boolean isAwaited() {
+    return this == DURABLE;
+  }
+
   /** Returns the durability under another default. What a document says stays. */
   public Durability withDefault(boolean isDurable) {
     if (!isDefault()) {

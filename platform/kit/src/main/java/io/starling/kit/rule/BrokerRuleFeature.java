@@ -125,9 +125,13 @@ public final class BrokerRuleFeature<R extends BrokerRule> implements Feature {
   public List<SavedPosition> savedPositions() {
     List<SavedPosition> all = new ArrayList<>();
     for (Document<R> rule : rules.documents().all()) {
-      rules
-          .backlogs(rule.content(), rules.runner().savedCheckpoint(rule))
-          .forEach(backlog -> all.add(backlog.positionIn(rule.realm())));
+      Map<String, String> saved = rules.runner().savedCheckpoint(rule);
+      for (OutgoingEntry entry : rule.content().durableEntries()) {
+        all.add(
+            rules
+                .backlog(rule.content(), entry, saved)
+                .positionIn(rule.realm(), entry.durability()));
+      }
     }
     return all;
   }
