@@ -93,12 +93,10 @@ final class HistoryDependents {
     return effects;
   }
 
-  /** Refuses a {@code time} that evicts a reader's events before they are due. */
+  /** Refuses a change after which a reader's events would expire before they are due. */
   void checkDelays(HistorySettings changed) {
     for (HistoryReader reader : readers) {
-      if (changed.durable()
-          && changed.expiresWithin(reader.delay())
-          && isInHistory(reader, changed)) {
+      if (changed.durable() && beginsToExpireEarly(reader, changed)) {
         throw AdminException.invalid(
             "time: events would expire after "
                 + TextForm.format(changed.ageMax())
@@ -109,10 +107,14 @@ final class HistoryDependents {
     }
   }
 
-  /** Returns whether a reader uses a history, or will once that exists. */
-  private boolean isInHistory(HistoryReader reader, HistorySettings history) {
+  private boolean beginsToExpireEarly(HistoryReader reader, HistorySettings changed) {
+    if (!changed.expiresWithin(reader.delay())) {
+      return false;
+    }
     HistorySettings own = position(reader).historyAmong(durable, reader.match(), reader.topic());
-    return own == null ? covers(history, reader) : name(own).equals(name(history));
+    return own == null
+        ? covers(changed, reader)
+        : name(own).equals(name(changed)) && !own.expiresWithin(reader.delay());
   }
 
   /**

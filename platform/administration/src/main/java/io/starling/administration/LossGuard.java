@@ -6,6 +6,7 @@ import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Histories;
+import io.starling.security.model.RealmDefinition;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -116,6 +118,30 @@ final class LossGuard {
             .filter(HistorySettings::durable)
             .map(history -> remedy(realm, history))
             .toList());
+  }
+
+  /**
+   * Refuses histories whose events would expire before a consumer's delay ends.
+   *
+   * @param sections the documents that change together with the histories, and have their own check
+   */
+  void checkDelays(RealmDefinition wanted, List<RealmSection.Difference> sections) {
+    Realm realm = directory.realm(wanted.uri());
+    if (realm == null || wanted.histories().equals(realm.definition().histories())) {
+      return;
+    }
+    Set<String> edited =
+        sections.stream()
+            .flatMap(section -> section.items().stream())
+            .map(item -> item.get("kind") + " " + item.get("name"))
+            .collect(Collectors.toSet());
+    List<HistoryReader> unedited =
+        readers.apply(realm.uri()).stream().filter(it -> !edited.contains(it.label())).toList();
+    HistoryDependents dependents = new HistoryDependents(realm, unedited);
+    wanted.histories().changesSince(realm.definition().histories()).stream()
+        .map(HistoryList.Change::after)
+        .filter(Objects::nonNull)
+        .forEach(dependents::checkDelays);
   }
 
   private static String remedy(Realm realm, HistorySettings history) {

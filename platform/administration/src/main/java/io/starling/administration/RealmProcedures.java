@@ -209,6 +209,7 @@ final class RealmProcedures {
                 passwords);
     // Passwords take long to make, and nobody else can change anything meanwhile.
     RealmContent content = wanted.apply(context.directory());
+    guard.checkDelays(content.definition(), List.of());
     LossGuard.Losses losses = guard.ofKeeping(named(call), content.definition().histories());
     losses.requireForce(call);
     context.changes().run(draft -> draft.merge(wanted.apply(draft)));
@@ -342,7 +343,9 @@ final class RealmProcedures {
     RealmDifference difference = compare(draft, call, whole, passwords);
     guard.lossesOf(List.of(difference)).warnInPreview(call);
     List<Map<String, String>> items = new ArrayList<>(difference.items());
-    rehearse(preview, call, difference, whole).forEach(section -> items.addAll(section.items()));
+    List<RealmSection.Difference> ofSections = rehearse(preview, call, difference, whole);
+    guard.checkDelays(difference.definition(), ofSections);
+    ofSections.forEach(section -> items.addAll(section.items()));
     if (call.call().kwargs().containsKey(STEP)) {
       preview.steps++;
       context.uploads().keep(call.call().session(), preview);
@@ -399,6 +402,7 @@ final class RealmProcedures {
         sections.without(whole).size() == whole.size()
             ? List.of()
             : rehearse(preview, call, difference, whole);
+    guard.checkDelays(difference.definition(), ofSections);
     List<Map<String, String>> items =
         new ArrayList<>(
             context

@@ -14,6 +14,7 @@ import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -280,8 +281,29 @@ class ConsumerHistoriesTest {
     admin("consumer.create", late);
     assertThatThrownBy(() -> admin("history.set", week))
         .hasMessageContainingAll("consumer late", "7d");
+    Map<String, ?> realm = Map.of("uri", "shop", "event_history", List.of(week));
+    assertThatThrownBy(
+            () -> node.administrator().call("starling.realm.update", "shop", realm).join())
+        .hasMessageContainingAll("consumer late", "7d");
+    for (boolean isPreview : List.of(true, false)) {
+      assertThatThrownBy(() -> apply(realm, isPreview))
+          .hasMessageContainingAll("consumer late", "7d");
+    }
+    Map<String, String> sooner = new HashMap<>(late);
+    sooner.put("delay", "1d");
+    apply(
+        Map.of("uri", "shop", "event_history", List.of(week), "consumers", List.of(sooner)), false);
 
     admin("history.set", Map.of("uri", "com.due", "time", "7d", "full", "refuse"));
     admin("consumer.create", late);
+  }
+
+  private void apply(Map<String, ?> realm, boolean isPreview) {
+    node.administrator()
+        .call(
+            CallRequest.to("starling.realm.apply")
+                .withArgs(realm)
+                .withKwargs(Map.of("dry_run", isPreview)))
+        .join();
   }
 }
