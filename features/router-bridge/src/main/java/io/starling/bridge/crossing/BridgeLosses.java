@@ -1,17 +1,16 @@
 package io.starling.bridge.crossing;
 
+import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.report.LossCause;
 
 /** Why an event did not cross a bridge. */
 public final class BridgeLosses {
 
-  private static final String USE_DURABLE =
-      "set durable: true for topics that must not lose events";
-
   public static final LossCause DISCONNECTED =
-      LossCause.live("disconnected", "the bridge was down", USE_DURABLE);
+      LossCause.live("disconnected", "the bridge was down", BacklogLosses.USE_DURABLE);
   static final LossCause BACKLOG_FULL =
-      LossCause.live("backlog_full", "the waiting events exceeded bridges.backlog", USE_DURABLE);
+      LossCause.live(
+          "backlog_full", "the waiting events exceeded bridges.backlog", BacklogLosses.USE_DURABLE);
   static final LossCause REFUSED =
       LossCause.live(
           "refused",

@@ -1,5 +1,6 @@
 package io.starling.bridge.document;
 
+import io.starling.kit.history.Durability;
 import io.starling.kit.history.DurableHistories;
 import io.starling.router.memory.TopicMatch;
 import io.starling.security.directory.Realm;
@@ -63,6 +64,10 @@ public final class BridgeAdvice {
     if (share.direction().isOut() && !hasHistory && share.durability().isDurable()) {
       warnings.add(
           uri + " has no durable history, so its events are not forwarded until you add one");
+    }
+    if (share.durability() == Durability.LIVE_BY_DEFAULT) {
+      DurableHistories.partialCoverWarning(realm, share.names().match(), Uri.of(uri))
+          .ifPresent(warnings::add);
     }
     share
         .deadLetter()

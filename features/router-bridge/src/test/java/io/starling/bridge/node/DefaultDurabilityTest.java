@@ -71,10 +71,13 @@ class DefaultDurabilityTest {
     return root.call("starling." + procedure, args).join().value();
   }
 
+  private String url() {
+    return "ws://" + node.node().listeners().get("http").getFirst() + "/ws";
+  }
+
   private void load(Map<?, ?>... topics) {
-    String url = "ws://" + node.node().listeners().get("http").getFirst() + "/ws";
     Map<String, ?> realm = Map.of("uri", "shop", "remote_uri", "centre", "topics", List.of(topics));
-    admin("bridge.load", Map.of("name", "b", "urls", List.of(url), "realms", List.of(realm)));
+    admin("bridge.load", Map.of("name", "b", "urls", List.of(url()), "realms", List.of(realm)));
     awaitStatus("state", "open");
   }
 
@@ -197,5 +200,20 @@ class DefaultDurabilityTest {
     resume();
     awaitArrival("com.few.sold 7", "com.few.sold 8", "com.few.sold 9");
     awaitStatus("durable_lost", 7L);
+  }
+
+  @Test
+  void anEntryThatAHistoryCoversInPartIsReportedAndCountsAnOutage() {
+    Map<String, ?> entry = Map.of("uri", "com.shop.", "match", "prefix");
+    Map<String, ?> realm = Map.of("uri", "shop", "remote_uri", "absent", "topics", List.of(entry));
+    Map<String, ?> bridge = Map.of("name", "b", "urls", List.of(url()), "realms", List.of(realm));
+
+    assertThat(root.call("starling.bridge.load", bridge).join().value())
+        .asString()
+        .contains("com.shop. is live", "com.shop.sold");
+    await()
+        .atMost(PATIENCE)
+        .until(() -> tryPublish(shop, "com.shop.sold", 1) && !status().get("lost").equals(0L));
+    assertThat(status().get("lost_by_cause")).asString().contains("disconnected");
   }
 }

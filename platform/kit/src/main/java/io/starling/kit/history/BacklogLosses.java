@@ -19,6 +19,10 @@ public final class BacklogLosses {
           "an operator forced a change that discarded the backlog",
           "wait until the backlog is sent before you force a change");
 
+  /** The remedy for the live events that an entry loses. */
+  public static final String USE_DURABLE =
+      "make the entry durable, with one durable history that covers all its topics";
+
   private BacklogLosses() {}
 
   /** Returns the subject that keeps the loss when a realm is deleted together with its counts. */

@@ -29,6 +29,24 @@ public final class DurableHistories {
         .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, uri));
   }
 
+  /** Returns a warning if a live outgoing entry's pattern includes a durable history's topics. */
+  public static Optional<String> partialCoverWarning(
+      @Nullable Realm realm, MatchPolicy match, Uri uri) {
+    if (realm == null || isDurable(realm, match, uri.text())) {
+      return Optional.empty();
+    }
+    return realm.definition().histories().durable().stream()
+        .filter(each -> TopicMatch.covers(match, uri, each.match(), each.uri()))
+        .findFirst()
+        .map(
+            part ->
+                uri
+                    + " is live, because the durable history "
+                    + part.uri()
+                    + " stores only some of its topics. An outage or a pause loses their events"
+                    + " too; give the whole pattern a durable history, or set durable: false");
+  }
+
   /** Returns false if no durable history stores any topic that matches a pattern. */
   public static boolean mayStoreAny(@Nullable Realm realm, MatchPolicy match, Uri uri) {
     String wanted = TopicMatch.beginning(match, uri).text();

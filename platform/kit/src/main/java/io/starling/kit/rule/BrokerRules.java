@@ -14,6 +14,7 @@ import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.history.Clearings;
+import io.starling.kit.history.Durability;
 import io.starling.kit.history.DurabilityDefaults;
 import io.starling.kit.history.DurableHistories;
 import io.starling.kit.history.Pending;
@@ -368,6 +369,12 @@ final class BrokerRules<R extends BrokerRule>
       }
     }
     Realm realm = realms.directory().realm(rule.realm());
+    for (OutgoingEntry entry : rule.out()) {
+      if (entry.durability() == Durability.LIVE_BY_DEFAULT) {
+        DurableHistories.partialCoverWarning(realm, entry.match(), entry.topic())
+            .ifPresent(edit::warn);
+      }
+    }
     for (Uri topic : rule.deadLetterTopics()) {
       if (!DurableHistories.isDurable(realm, MatchPolicy.EXACT, topic.text())) {
         edit.warn("dead_letter: " + topic + " is not used until that topic has a durable history");

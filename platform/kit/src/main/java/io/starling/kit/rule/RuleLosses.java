@@ -1,5 +1,6 @@
 package io.starling.kit.rule;
 
+import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.report.LossCause;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,17 +19,16 @@ public record RuleLosses(
     LossCause receiverLists,
     List<LossCause> ownSkips) {
 
-  private static final String USE_DURABLE =
-      "set durable: true for topics that must not lose events";
-
   public static final LossCause STOPPED =
-      LossCause.live("stopped", "the rule was stopping, restarting or moving", USE_DURABLE);
+      LossCause.live(
+          "stopped", "the rule was stopping, restarting or moving", BacklogLosses.USE_DURABLE);
   public static final LossCause ECHO =
       LossCause.skip(
           "echo",
           "skipped, because the messages would return to where they came from",
           "this prevents loops, and needs no action");
-  static final LossCause PAUSED = LossCause.live("paused", "the rule was paused", USE_DURABLE);
+  static final LossCause PAUSED =
+      LossCause.live("paused", "the rule was paused", BacklogLosses.USE_DURABLE);
 
   /**
    * Returns the causes of a bridge.
@@ -43,7 +43,7 @@ public record RuleLosses(
         LossCause.live(
             "buffer_full",
             "the waiting events exceeded " + section + ".buffer or the realm's memory budget",
-            USE_DURABLE),
+            BacklogLosses.USE_DURABLE),
         LossCause.live("undeliverable", failure, seeStatus),
         LossCause.durable("dropped", failure, seeStatus + ", and set dead_letter"),
         receiverLists,
