@@ -36,11 +36,9 @@ record BridgeEdit(Bridges bridges, SecurityDirectory directory, Edit<StoredBridg
           edit.store(document.with(new StoredBridge(stored.bridge().enabled(), stored.starts())));
       case DELETE -> findDiscards();
       case LOAD -> {
-        BridgeDocument bridge = withDefaults(stored.bridge());
-        edit.store(document.with(new StoredBridge(bridge, Map.of())));
-        findDiscards();
-        edit.store(document.with(withStarts(bridge)).withPaused(isPausedAfterLoad()));
-        BridgeAdvice.about(bridge, directory).forEach(edit::warn);
+        StoredBridge loaded = load(stored.bridge());
+        edit.store(document.with(loaded).withPaused(isPausedAfterLoad()));
+        BridgeAdvice.about(loaded.bridge(), directory).forEach(edit::warn);
       }
     }
   }
@@ -83,22 +81,22 @@ record BridgeEdit(Bridges bridges, SecurityDirectory directory, Edit<StoredBridg
         || (wasEnabled && edit.document().isPaused());
   }
 
-  /** Decides which topics are durable by default. An unchanged document keeps its decisions. */
-  private BridgeDocument withDefaults(BridgeDocument bridge) {
+  /** Decides which topics are durable, and where they start. An unchanged document keeps both. */
+  private StoredBridge load(BridgeDocument bridge) {
     StoredBridge before = edit.before() == null ? null : edit.before().content();
     if (before != null && before.bridge().document().equals(bridge.document())) {
-      return before.bridge();
+      return before;
     }
     BridgeDocument present =
         before == null ? bridge : StoredBridge.of(bridge, before.starts()).bridge();
-    return BridgeDefaults.decided(present, bridges.defaults().ofLoad(edit));
+    BridgeDocument decided = BridgeDefaults.decided(present, bridges.defaults().ofLoad(edit));
+    edit.store(
+        edit.document().with(new StoredBridge(decided, Map.of()))); // The next steps read it.
+    findDiscards();
+    return withStarts(decided);
   }
 
   private StoredBridge withStarts(BridgeDocument bridge) {
-    if (edit.before() != null
-        && edit.before().content().bridge().document().equals(bridge.document())) {
-      return edit.before().content();
-    }
     Map<String, Map<String, String>> starts = new TreeMap<>();
     for (SpanDocument shared : bridge.realms()) {
       Realm realm = directory.realm(shared.realm());

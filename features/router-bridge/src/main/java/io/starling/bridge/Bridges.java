@@ -3,7 +3,6 @@ package io.starling.bridge;
 import io.starling.bridge.crossing.RunIds;
 import io.starling.bridge.document.BridgeDocument;
 import io.starling.bridge.document.BridgeKind;
-import io.starling.bridge.document.Direction;
 import io.starling.bridge.document.DurableEntry;
 import io.starling.bridge.document.SpanDocument;
 import io.starling.bridge.document.SpanId;
@@ -307,9 +306,9 @@ final class Bridges implements DocumentHandler<StoredBridge> {
   /** Returns the backlogs of the outgoing entries that a local history stores. */
   Map<DurableEntry, Backlog> backlogs(SpanDocument shared, Map<String, String> positions) {
     Map<DurableEntry, Backlog> all = new LinkedHashMap<>();
-    for (DurableEntry entry : DurableEntry.allOf(shared)) {
+    for (DurableEntry entry : DurableEntry.outgoingOf(shared).keySet()) {
       String position = positions.get(entry.key());
-      if (entry.direction() == Direction.OUT && position != null) {
+      if (position != null) {
         Backlog.ifStored(
                 router::join,
                 realms.directory().realm(shared.realm()),

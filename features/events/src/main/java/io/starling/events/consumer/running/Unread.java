@@ -6,6 +6,7 @@ import io.starling.events.consumer.definition.Definition;
 import io.starling.events.consumer.progress.Acknowledged;
 import io.starling.events.consumer.progress.FullName;
 import io.starling.events.consumer.progress.Letters;
+import io.starling.kit.SavedPosition;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.port.HistoryList;
@@ -76,12 +77,8 @@ public final class Unread {
     if (done != null) {
       return done.place();
     }
-    return switch (definition.start()) {
-      case Start.Now _ -> null;
-      case Start.Since since -> Place.at(since.time().toEpochMilli());
-      case Start.After after -> after.place();
-      case Start.Earliest _, Start.AfterPublication _ -> Place.START;
-    };
+    Start start = definition.start();
+    return start instanceof Start.Now ? null : SavedPosition.placeOf(start);
   }
 
   /** Returns the positions after which a history's consumers have unprocessed events. */
