@@ -319,7 +319,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
           registrations.wanted().forEach(it -> verbs.unregister(it, new CompletableFuture<>()));
           hasUnregistered = true;
         });
-    loop.after(config.timing().drain(), this::stopDraining);
+    loop.after(config.timing().drain(), this::giveUpDraining);
     leaveIfDrained();
   }
 
@@ -346,6 +346,16 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
       closing = true;
       leave(reason);
       batchEnded();
+    }
+  }
+
+  /** Requests that are still unsent get the close timeout, as in a client that does not drain. */
+  private void giveUpDraining() {
+    Uri reason = leavingReason;
+    if (reason != null) {
+      leavingReason = null;
+      limitClosing();
+      execute(closed, () -> leave(reason));
     }
   }
 

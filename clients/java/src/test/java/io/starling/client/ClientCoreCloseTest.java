@@ -6,9 +6,11 @@ import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Goodbye;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Published;
 import io.starling.wamp.message.WampUris;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,54 @@ class ClientCoreCloseTest extends ClientCoreFixture {
     assertThat(closed).isCompleted();
     assertThat(connector.last().closing).isTrue();
     assertThat(news).containsExactly("closed the client left the realm");
+  }
+
+  @Test
+  void publicationsGetTheAnswersThatPrecedeTheRoutersGoodbye() {
+    ClientCore core = joined();
+    CompletableFuture<OptionalLong> accepted = core.verbs().publish(PublishRequest.to("com.t"));
+    CompletableFuture<OptionalLong> refused = core.verbs().publish(PublishRequest.to("com.u"));
+    core.close("wamp.close.close_realm");
+    loop.run();
+
+    connector.last().receive(new Published(1, 77));
+    connector.last().receive(refusal(MessageType.PUBLISH, 2, WampUris.NOT_AUTHORIZED));
+    connector.last().receive(new Goodbye(Map.of(), WampUris.GOODBYE_AND_OUT));
+
+    assertThat(accepted).isCompletedWithValue(OptionalLong.of(77));
+    assertThat(refused.exceptionNow()).isInstanceOf(WampException.class);
+  }
+
+  @Test
+  void publicationsThatOutlastTheDrainTimeoutAreSentBeforeGoodbye() {
+    config = config.drainTimeout(SECOND);
+    ClientCore core = joined();
+    connector.last().writable = false;
+    core.verbs().publish(PublishRequest.to("com.t"));
+    core.close("wamp.close.close_realm");
+    loop.advance(SECOND.multipliedBy(2));
+
+    connector.last().writable = true;
+    connector.last().listener.writable();
+    loop.run();
+
+    assertThat(connector.last().takeSent())
+        .extracting(Message::type)
+        .containsExactly(MessageType.PUBLISH, MessageType.GOODBYE);
+  }
+
+  @Test
+  void aDrainingClientLeavesARouterThatReadsNothing() {
+    config = config.drainTimeout(SECOND);
+    ClientCore core = joined();
+    connector.last().writable = false;
+    CompletableFuture<OptionalLong> unsent = core.verbs().publish(PublishRequest.to("com.t"));
+    CompletableFuture<@Nullable Void> closed = core.close("wamp.close.close_realm");
+
+    loop.advance(Duration.ofSeconds(6));
+
+    assertThat(closed).isCompleted();
+    assertThat(unsent).isCompletedExceptionally();
   }
 
   @Test

@@ -304,7 +304,9 @@ public final class ClientSession {
     switch (message) {
       case Goodbye ignored -> end(new SessionEnd.Left());
       case Abort ignored -> end(new SessionEnd.Left());
-      default -> {} // What crossed our GOODBYE has no meaning any more.
+      case Published m -> requests.answered(MessageType.PUBLISH, m.request(), m);
+      case Error error when error.requestType() == MessageType.PUBLISH -> requests.refused(error);
+      default -> {} // Nothing else that crossed our GOODBYE has a meaning.
     }
   }
 
