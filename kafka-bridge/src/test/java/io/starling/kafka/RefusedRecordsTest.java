@@ -36,8 +36,8 @@ class RefusedRecordsTest {
   private static final String SIZE_LIMIT = "max.message.bytes";
   private static final String LARGE = "x".repeat(300_000);
 
-  /** Kafka's client cannot split a record of a few bytes from an oversized one before it. */
-  private static final String SMALL = "x".repeat(100);
+  /** It fits into the spare bytes of an oversized record's batch. */
+  private static final String SMALL = "x";
 
   private final MemorySecrets rules = new MemorySecrets(new SecurityDirectory());
   @TempDir Path directory;
