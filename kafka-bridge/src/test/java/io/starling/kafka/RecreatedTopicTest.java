@@ -97,9 +97,20 @@ class RecreatedTopicTest {
     try (BridgedRouter router = reading("offline", "classic")) {
       expect(router, 5, 20);
     }
+  }
 
-    admin.deleteConsumerGroups(List.of("starling-offline")).all().get(); // As if it had expired.
-    expectOnlyNewRecords("offline");
+  @Test
+  void aGroupWhoseOffsetsHaveExpiredSkipsNoRecord() throws Exception {
+    create("forgotten", 1);
+    try (BridgedRouter router = reading("forgotten", "classic")) {
+      readFive(router, "forgotten");
+    }
+    write("forgotten", 5, 10);
+    admin.deleteConsumerGroups(List.of("starling-forgotten")).all().get();
+
+    try (BridgedRouter router = reading("forgotten", "classic")) {
+      expect(router, 0, 10);
+    }
   }
 
   @Test

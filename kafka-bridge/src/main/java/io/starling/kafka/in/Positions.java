@@ -80,7 +80,8 @@ final class Positions {
 
   /**
    * A new group starts in all partitions at once. So if a topic has any offset, a partition without
-   * a valid one was created later, and all its records are new.
+   * a valid one was created later, and all its records are new. A rule that knows the topic is not
+   * new either, even if Kafka has deleted its offsets.
    */
   private void start(Consumer<?, ?> consumer, String topic, List<TopicPartition> candidates) {
     Set<TopicPartition> all =
@@ -88,7 +89,7 @@ final class Positions {
             .map(partition -> new TopicPartition(topic, partition.partition()))
             .collect(Collectors.toSet());
     // Another node stores the topic's id after its offsets, so they are read in the opposite order.
-    boolean skipsOld = start == Start.LATEST && !topics.isCreatedLater(topic);
+    boolean skipsOld = start == Start.LATEST && !topics.isKnown(topic);
     Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(all);
     boolean isNewGroup = committed.values().stream().allMatch(Objects::isNull);
     List<TopicPartition> fresh = // Another node may just have committed the start.

@@ -104,20 +104,9 @@ final class TopicIdentity {
     }
   }
 
-  /**
-   * Returns whether a topic was created after the rule started, so all its records are new.
-   *
-   * @throws KafkaException if that depends on an id whose lookup has failed
-   */
-  boolean isCreatedLater(String topic) {
-    String earlier = stored.tag(rule, topic);
-    if (createdLater.contains(topic) || earlier.equals(clusterPrefix + MISSING)) {
-      return true;
-    }
-    if (!hasId(topic) && isOfThisCluster(earlier)) {
-      throw new KafkaException("Kafka did not return the id of the topic " + topic);
-    }
-    return isOfDeletedTopic(topic, earlier);
+  /** Returns whether the rule has read a topic of this name before, or has waited for it. */
+  boolean isKnown(String topic) {
+    return createdLater.contains(topic) || isOfThisCluster(stored.tag(rule, topic));
   }
 
   boolean hasId(String topic) {

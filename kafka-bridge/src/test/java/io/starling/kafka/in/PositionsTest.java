@@ -1,7 +1,6 @@
 package io.starling.kafka.in;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.TestConnections;
@@ -103,11 +102,12 @@ class PositionsTest {
   }
 
   @Test
-  void aRuleThatHasReadTheTopicWaitsForItsId() {
+  void aRuleThatHasReadTheTopicSkipsNothingEvenWithoutItsId() {
     stored.save(RULE, "orders", "cluster/old");
 
-    assertThatThrownBy(() -> positions.assigned(consumer, List.of(FIRST)))
-        .hasMessageContaining("id of the topic orders");
+    positions.assigned(consumer, List.of(FIRST));
+
+    assertThat(consumer.position(FIRST)).isZero();
   }
 
   @Test
