@@ -47,6 +47,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -69,6 +70,9 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   private final Map<String, Connection> connections = new TreeMap<>();
   private final Map<String, Traffic> traffic = new ConcurrentHashMap<>();
   private final Map<IncomingRule, Reader> readers = new ConcurrentHashMap<>();
+
+  /** The rules that this node leaves to others, because its disk is full. */
+  private final Set<IncomingRule> yielded = ConcurrentHashMap.newKeySet();
 
   /** Starts and ends readers, which takes a while, one change after the other. */
   private final ExecutorService changes =
@@ -224,6 +228,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     for (Document<RuleDocument> held : rules.all()) {
       servedRules(held).incoming().forEach(rule -> wanted.put(rule, held.isPaused()));
     }
+    wanted.keySet().removeAll(yielded);
     closeReaders(rule -> !wanted.containsKey(rule));
     wanted.forEach(
         (rule, isPaused) -> {
@@ -245,6 +250,34 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
                 .setPaused(isPaused);
           }
         });
+  }
+
+  @Override
+  public List<String> workingReaders() {
+    return readers.entrySet().stream()
+        .filter(each -> each.getValue().reachesKafka())
+        .map(each -> readerName(each.getKey()))
+        .toList();
+  }
+
+  @Override
+  public void setReplaceable(Set<String> names) {
+    changes.execute(
+        () -> {
+          boolean hasChanged = yielded.removeIf(rule -> !names.contains(readerName(rule)));
+          for (var each : readers.entrySet()) {
+            if (names.contains(readerName(each.getKey())) && each.getValue().isRefused()) {
+              hasChanged |= yielded.add(each.getKey());
+            }
+          }
+          if (hasChanged) {
+            adjustReaders();
+          }
+        });
+  }
+
+  private static String readerName(IncomingRule rule) {
+    return String.join(" ", rule.document(), rule.client(), rule.group(), rule.topics().toString());
   }
 
   /** Closes all at once: each takes seconds to leave its group when Kafka is away. */
@@ -407,7 +440,9 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
       evidence.items(writers.waitingBytes(rule.client()) + writers.spoolBytes(rule.client()));
     }
     for (IncomingRule rule : served.incoming()) {
-      if (document.isPaused() || !connections.containsKey(rule.client())) {
+      if (document.isPaused()
+          || !connections.containsKey(rule.client())
+          || yielded.contains(rule)) {
         continue;
       }
       Reader reader = readers.get(rule);

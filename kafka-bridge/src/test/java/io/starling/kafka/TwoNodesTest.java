@@ -1,6 +1,7 @@
 package io.starling.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +70,42 @@ class TwoNodesTest {
       await()
           .atMost(SOON)
           .until(() -> second.eventsOf("com.shared").containsAll(Set.of(0L, 1L, 2L, 3L)));
+    }
+  }
+
+  /** A contract stands in for the full disk, because both refuse a record until a repair. */
+  @Test
+  void aNodeThatRefusesItsRecordsLeavesTheGroupWhileItIsReplaceable() {
+    MemorySecrets stored = new MemorySecrets(new SecurityDirectory());
+    try (BridgedRouter full = node("1", "classic", stored);
+        BridgedRouter healthy = node("2", "classic", stored);
+        OtherSide kafka = new OtherSide(TestBroker.shared().address())) {
+      full.contract.enforce();
+      kafka.write(new ProducerRecord<>("yielded", "0".getBytes(UTF_8)));
+      full.load(
+          """
+          {id: yielded, consumers: [{topics: [yielded], encoding: text,
+            action: {realm: realm1, topic: com.yielded}}]}
+          """);
+      await()
+          .atMost(SOON)
+          .until(() -> full.partitions("yielded") == 2 && healthy.partitions("yielded") == 2);
+      for (int partition = 0; partition < PARTITIONS; partition++) {
+        kafka.write(
+            new ProducerRecord<>("yielded", partition, null, ("p" + partition).getBytes(UTF_8)));
+      }
+
+      await()
+          .atMost(SOON)
+          .until(
+              () -> {
+                full.bridge().setReplaceable(Set.copyOf(healthy.bridge().workingReaders()));
+                return healthy.eventsOf("com.yielded").containsAll(Set.of("p0", "p1", "p2", "p3"));
+              });
+      assertThat(full.consumers("yielded")).isEmpty();
+
+      full.bridge().setReplaceable(Set.of());
+      await().atMost(SOON).until(() -> full.partitions("yielded") == 2);
     }
   }
 }

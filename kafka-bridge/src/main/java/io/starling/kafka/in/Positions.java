@@ -169,6 +169,11 @@ final class Positions {
     }
   }
 
+  /** Returns whether the latest commit has succeeded. */
+  boolean isCommitted() {
+    return failingSince == null;
+  }
+
   /** Reports commits that keep failing, although fetches can work; safe for all threads. */
   void addTo(Evidence evidence) {
     Long since = failingSince;

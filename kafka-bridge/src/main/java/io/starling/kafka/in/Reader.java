@@ -74,6 +74,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   private final List<Batch> refused = new ArrayList<>();
 
   private volatile boolean isPaused;
+  private volatile boolean isRefused;
   private volatile String state = "connecting";
   private volatile @Nullable String blockage;
   private volatile Map<TopicPartition, Long> lags = Map.of();
@@ -119,6 +120,16 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   /** Returns whether Kafka cannot be reached. */
   public boolean isAway() {
     return thread.health().isAway();
+  }
+
+  /** Returns whether it can read its topics. */
+  public boolean reachesKafka() {
+    return thread.health().contact().problem() == null;
+  }
+
+  /** Returns whether this node refuses its records, and Kafka knows where another would start. */
+  public boolean isRefused() {
+    return isRefused;
   }
 
   /** Reports its work and its problems. An unreachable Kafka is its connection's problem. */
@@ -250,6 +261,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     }
     workOn();
     positions.commit(consumer);
+    isRefused = !refused.isEmpty() && positions.isCommitted();
     pause(consumer);
     if (open.isEmpty()) {
       stalledSince = null;

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -127,6 +128,17 @@ public interface BrokerBridge extends Feature {
 
   /** Returns the unsent events; empty if this node has no connection. */
   Optional<Unsent> unsent();
+
+  /** Returns the names of the readers that reach the broker. All nodes use the same names. */
+  default List<String> workingReaders() {
+    return List.of();
+  }
+
+  /**
+   * Names the readers that other nodes can replace. Each leaves its group once this node refuses
+   * its records, and returns when a later call omits it.
+   */
+  default void setReplaceable(Set<String> readers) {}
 
   /** Returns the documents with rules. */
   DocumentStore<?> rules();

@@ -12,6 +12,7 @@ import io.starling.kit.DocumentFiles;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
+import io.starling.kit.Periodic;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
@@ -22,6 +23,7 @@ import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,6 +36,8 @@ public final class KafkaFeature implements Feature {
   static final String FOLDER = "kafka";
 
   private static final Logger LOG = LoggerFactory.getLogger(KafkaFeature.class);
+
+  private static final Duration DISK_CHECK_PAUSE = Duration.ofSeconds(2);
 
   private static final String TESTED_SHAPE =
       """
@@ -56,6 +60,8 @@ public final class KafkaFeature implements Feature {
   private final ClusterReport statusReport;
   private final BrokerBridge bridge;
   private final SpoolData spools;
+  private final SpareReaders spareReaders;
+  private final Periodic diskChecks = new Periodic();
 
   /**
    * Makes it.
@@ -93,6 +99,10 @@ public final class KafkaFeature implements Feature {
     this.bridge = spools.bridge();
     Request all = new Request(null, node.realms().masterRealm(), false, false);
     this.statusReport = node.reports().add("kafka.status", _ -> bridge.rules().status(all));
+    this.spareReaders =
+        new SpareReaders(
+            node.cluster().nodeName(),
+            node.reports().add("kafka.working_readers", _ -> bridge.workingReaders()));
   }
 
   private static BrokerBridge open(
@@ -183,6 +193,9 @@ public final class KafkaFeature implements Feature {
   public void start(Router router) {
     if (!settings.clients().isEmpty()) {
       new DocumentFiles("kafka.rules", settings.rules()).loadInto(bridge.rules());
+      node.cluster().followNodes(spareReaders::setNodes);
+      diskChecks.start(
+          "kafka-disk", DISK_CHECK_PAUSE, () -> bridge.setReplaceable(spareReaders.find()));
     }
     bridge.start(router);
     spools.start();
@@ -200,6 +213,7 @@ public final class KafkaFeature implements Feature {
 
   @Override
   public void close() {
+    diskChecks.close();
     spools.close();
   }
 }
