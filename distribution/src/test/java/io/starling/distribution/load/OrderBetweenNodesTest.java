@@ -22,7 +22,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntConsumer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -328,14 +327,15 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     assertThat(received).allSatisfy((_, values) -> assertThat(values).isEmpty());
   }
 
-  @Test
-  void tasksDoNotWaitForTheQueueWithoutARealm() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"realm", "no realm"})
+  void tasksWaitForNoOtherQueue(String queue) throws Exception {
     startWith(1);
     change("policy.load", ItemKind.JOB_POLICY);
     startWorker();
     join(origin).call("starling.task.start", ItemKind.JOB).join();
 
-    link.hold(origin, selectionOf("no realm"));
+    link.hold(origin, selectionOf(queue));
     Duration start = Simulation.current().elapsed();
     for (Host host : fleet.hosts) {
       join(host).call("starling.task.start", ItemKind.JOB).join();

@@ -39,7 +39,7 @@ public final class Peers implements NodeChannel.Listener {
   private static final Duration WATCHED_TIME = Duration.ofSeconds(2);
 
   private record Question(
-      RemoteNode to, Uri realm, long deadline, Consumer<List<?>> answer, AtomicBoolean isWatched) {}
+      RemoteNode to, Uri queue, long deadline, Consumer<List<?>> answer, AtomicBoolean isWatched) {}
 
   private final NodeChannel channel;
   private final Handler handler;
@@ -66,8 +66,8 @@ public final class Peers implements NodeChannel.Listener {
   }
 
   /**
-   * Passes a message to the {@link Handler} of a peer. It and its answer wait in their realm's
-   * queue.
+   * Passes a message to the {@link Handler} of a peer. It and its answer wait only for the same
+   * realm's earlier questions and answers.
    *
    * @param timeoutMillis does not include the time that messages wait on the link
    * @param answer is called once, on any thread. It gets an empty list if the peer does not answer
@@ -76,8 +76,14 @@ public final class Peers implements NodeChannel.Listener {
       RemoteNode to, Uri realm, List<?> message, long timeoutMillis, Consumer<List<?>> answer) {
     long number = numbers.incrementAndGet();
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    open.put(number, new Question(to, realm, deadline, answer, new AtomicBoolean()));
-    channel.send(to, realm, List.of(QUESTION, number, realm.text(), message));
+    Uri queue = queueOf(realm);
+    open.put(number, new Question(to, queue, deadline, answer, new AtomicBoolean()));
+    channel.send(to, queue, List.of(QUESTION, number, realm.text(), message));
+  }
+
+  /** In the realm's own queue, a burst of events would outlast the patience of a client. */
+  private static Uri queueOf(Uri realm) {
+    return Uri.of("starling.peers." + realm.text());
   }
 
   /** Ends the questions that will get no answer in time. Call it once a second. */
@@ -90,7 +96,7 @@ public final class Peers implements NodeChannel.Listener {
             complete(number, List.of());
           } else if (left.compareTo(WATCHED_TIME) <= 0 && !question.isWatched.getAndSet(true)) {
             channel.whenOverdue(
-                question.to, question.realm, left, () -> complete(number, List.of()));
+                question.to, question.queue, left, () -> complete(number, List.of()));
           }
         });
   }
@@ -122,7 +128,7 @@ public final class Peers implements NodeChannel.Listener {
             node,
             realm,
             (List<?>) values.get(3),
-            answer -> channel.send(node, realm, List.of(ANSWER, number, answer)));
+            answer -> channel.send(node, queueOf(realm), List.of(ANSWER, number, answer)));
       }
       case ANSWER -> complete(((Number) values.get(1)).longValue(), (List<?>) values.get(2));
       default -> {}
