@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,9 @@ final class RefusedRecords {
   /** The latest reason for each document that has records here. */
   private final Map<String, String> reasons = new ConcurrentHashMap<>();
 
+  /** The documents that have added records since the rules last changed. Retries do not count. */
+  private final Set<String> filling = ConcurrentHashMap.newKeySet();
+
   /** Creates it without threads. The parameters are the {@link Writer}'s, except for the spool. */
   RefusedRecords(
       Connection connection,
@@ -59,9 +63,9 @@ final class RefusedRecords {
     this.spool = spool;
     this.closing = closing;
     this.backlog = new Backlog(spool, pending, traffic, dropsOldest);
-    this.handover =
-        new Handover(connection, producers, System::nanoTime, traffic, spool, pending, this::add);
     this.worker = new SpoolWorker<>(this::store, closing);
+    this.handover =
+        new Handover(connection, producers, System::nanoTime, traffic, spool, pending, worker::add);
   }
 
   void start(String connection) {
@@ -70,12 +74,20 @@ final class RefusedRecords {
   }
 
   void add(Refusal refusal) {
+    filling.add(refusal.form.document());
     worker.add(refusal);
   }
 
-  /** A full spool stops only the documents that have filled it. */
+  /**
+   * Admits a document's events until Kafka refuses a new one, because its rules may be repaired.
+   */
+  void readmit(String document) {
+    filling.remove(document);
+  }
+
+  /** A full spool stops only the documents that are filling it. */
   boolean admits(String document) {
-    return backlog.hasRoom() || !reasons.containsKey(document);
+    return backlog.hasRoom() || !reasons.containsKey(document) || !filling.contains(document);
   }
 
   /** Returns why Kafka refuses records, by document. */

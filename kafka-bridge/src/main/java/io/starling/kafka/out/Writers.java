@@ -134,7 +134,7 @@ public final class Writers implements BrokerBridge.Unsent {
 
   /** Prepares for the events of a rule, whose connection is there. */
   void open(OutgoingRule rule) {
-    Writer _ = open(kind(rule));
+    open(kind(rule)).refused().readmit(rule.document());
   }
 
   /** Returns the writer for the events of a rule that was prepared for. */

@@ -215,7 +215,7 @@ class SlowKafkaTest {
   }
 
   @Test
-  void tooManyRefusedRecordsStopOnlyTheirOwnDocument() throws IOException {
+  void tooManyRefusedRecordsStopOnlyTheirOwnDocumentUntilItChanges() throws IOException {
     open(100_000, false);
     connected.complete(producer);
 
@@ -228,6 +228,9 @@ class SlowKafkaTest {
     assertThat(writer.admits(rule("others", false, Duration.ofSeconds(10)))).isTrue();
     assertThat(writer.admits(DEFAULT)).isFalse();
     assertThat(losses.remove("queue_full")).isTrue();
+
+    writer.refused().readmit(DEFAULT.document());
+    assertThat(writer.admits(DEFAULT)).isTrue();
   }
 
   @Test
