@@ -141,7 +141,9 @@
     <starling.test.junit-flags>-Djunit.jupiter.execution.parallel.enabled=${starling.concurrent-tests} -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=5</starling.test.junit-flags>
     <!-- Most test JVMs mainly load classes, which these options speed up. The long tier and -Dtest clear them. -->
     <starling.test.startup-flags>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Djdk.reflect.useNativeAccessorOnly=true</starling.test.startup-flags>
-    <starling.test.jvm-flags>${starling.test.node-flags} -Dstarling.route-check-seconds=3 ${starling.test.startup-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.customResourceLeakDetector=io.starling.testing.BufferTracker -Dslf4j.internal.verbosity=ERROR</starling.test.jvm-flags>
+    <!-- Nodes get three event loops on every machine. With two cores they would get one, which hides faults of order. -->
+    <starling.test.processors>-XX:ActiveProcessorCount=4</starling.test.processors>
+    <starling.test.jvm-flags>${starling.test.node-flags} ${starling.test.processors} -Dstarling.route-check-seconds=3 ${starling.test.startup-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.customResourceLeakDetector=io.starling.testing.BufferTracker -Dslf4j.internal.verbosity=ERROR</starling.test.jvm-flags>
     <argLine>${starling.test.jvm-flags}</argLine>
   </properties>
 

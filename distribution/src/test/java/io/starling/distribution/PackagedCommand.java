@@ -62,7 +62,11 @@ final class PackagedCommand implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(line);
     builder.environment().keySet().removeIf(name -> name.startsWith("STARLING"));
     if (line.contains("start")) { // These nodes exit before the optimizing JIT pays off.
-      builder.environment().put("STARLING_JAVA_OPTS", "-XX:TieredStopAtLevel=1" + nodeOptions);
+      builder
+          .environment()
+          .put(
+              "STARLING_JAVA_OPTS",
+              "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=4" + nodeOptions);
     }
     builder.environment().put("HOME", directory.toString());
     builder.environment().put("LC_ALL", "C"); // As cron, systemd and containers have it.

@@ -241,7 +241,6 @@ class AttemptRulesTest {
         TestNode.start(
             folder,
             """
-            transport: {loops: 1}
             tasks: {space-left: 0}
             outbound: {allow: [127.0.0.1/32]}
             realms: [{uri: shop, security_enabled: false}]

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoppingRunnerTest {
   private static final String REALMS =
       """
-      transport: {loops: 1}
       tasks: {space-left: 0}
       limits: {drain-timeout: 30s}
       realms: [{uri: shop, security_enabled: false}]

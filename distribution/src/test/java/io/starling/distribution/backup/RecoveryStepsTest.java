@@ -223,7 +223,7 @@ class RecoveryStepsTest {
       nodes.add(
           TestNode.start(
               Files.createDirectories(folder.resolve("n" + i)),
-              "transport: {io: nio, loops: 1}",
+              "transport: {io: nio}",
               settings.toArray(String[]::new)));
     }
   }

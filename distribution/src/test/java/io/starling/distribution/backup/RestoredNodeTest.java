@@ -38,7 +38,7 @@ class RestoredNodeTest {
 
   private static final String REALMS =
       """
-      transport: {io: nio, loops: 1}
+      transport: {io: nio}
       realms:
         - uri: shop
           security_enabled: false

@@ -105,7 +105,7 @@ public final class ChatRooms implements Callable<Integer> {
     random = new Random(); // The simulation seeds it.
     List<Host> hosts = new ArrayList<>();
     for (int i = 0; i < clients.length; i++) {
-      hosts.add(new Host(folder, "node-" + i, i, 1, /* isClustered= */ true));
+      hosts.add(new Host(folder, "node-" + i, i, /* isClustered= */ true).withOneLoop());
     }
     cluster = new Cluster(hosts, random);
     cluster.startAll();

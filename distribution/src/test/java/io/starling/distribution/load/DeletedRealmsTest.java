@@ -40,7 +40,7 @@ class DeletedRealmsTest {
 
   @BeforeEach
   void startNode() throws Exception {
-    host = new Host(folder, "single", 9, 1, false).configure("security.pbkdf-iterations=5000");
+    host = new Host(folder, "single", 9, false).configure("security.pbkdf-iterations=5000");
     host.start();
     cluster = new Cluster(List.of(host), new Random(1));
   }

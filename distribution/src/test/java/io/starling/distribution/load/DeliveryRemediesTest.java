@@ -167,7 +167,7 @@ class DeliveryRemediesTest extends AlarmScenarios {
     assertThat(get(4000, "/shop/state")).startsWith("HTTP/1.1 50");
     awaitAlarms("service_away");
 
-    new Host(folder, "service", 1, 1, false)
+    new Host(folder, "service", 1, false)
         .configure("listeners.admin-http.enabled=true", "listeners.admin-http.bind=127.0.0.1:4001")
         .start();
     assertThat(get(4000, "/shop/state")).startsWith("HTTP/1.1 20");
@@ -177,8 +177,8 @@ class DeliveryRemediesTest extends AlarmScenarios {
 
   @Test
   void aClonedSiteIsRebuiltFromItsExport() throws Exception {
-    Host site = new Host(folder, "site", 0, 1, false);
-    Host centre = new Host(folder, "centre", 1, 1, false);
+    Host site = new Host(folder, "site", 0, false);
+    Host centre = new Host(folder, "centre", 1, false);
     fleet = new Fleet(folder, 0, new Random());
     fleet.start(site);
     fleet.cluster.change("realm.create", Deployment.realm(Deployment.BRIDGE_USER));

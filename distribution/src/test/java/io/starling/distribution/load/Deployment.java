@@ -50,12 +50,11 @@ final class Deployment {
   Deployment(Path folder, int nodes, RandomGenerator random) throws IOException {
     this.random = random;
     List<Host> hosts = new ArrayList<>();
-    int loops = nodes == 1 ? 1 + random.nextInt(2) : 1;
     for (int i = 0; i < nodes; i++) {
-      hosts.add(new Host(folder, "site-" + i, i, loops, nodes > 1));
+      hosts.add(new Host(folder, "site-" + i, i, nodes > 1));
     }
     this.site = new Cluster(hosts, random);
-    this.centre = new Cluster(List.of(new Host(folder, "centre", nodes, 1, false)), random);
+    this.centre = new Cluster(List.of(new Host(folder, "centre", nodes, false)), random);
     this.follower = new Follower(site, ORDERS, followed);
     this.worker = new Worker(site, PROCEDURE, consumed, random);
     this.publishers =

@@ -61,6 +61,9 @@ final class Host {
   private static final int FIRST_CLUSTER_PORT = 2000;
   private static final int FIRST_MQTT_PORT = 3000;
 
+  /** The event loops of consecutive hosts, which differ as they can in a real cluster. */
+  private static final List<Integer> LOOPS = List.of(3, 2, 3, 1);
+
   /** Seeds share few configurations, and parsing one takes longer than starting a node. */
   private static final Map<String, EffectiveConfiguration> PARSED = new HashMap<>();
 
@@ -82,8 +85,8 @@ final class Host {
    *
    * @param number selects the ports; the members of the cluster join number 0
    */
-  Host(Path folder, String name, int number, int loops, boolean isClustered) throws IOException {
-    this(folder, name, number, loops, isClustered ? clusterOf(number, 0) : "");
+  Host(Path folder, String name, int number, boolean isClustered) throws IOException {
+    this(folder, name, number, isClustered ? clusterOf(number, 0) : "");
   }
 
   /** Prepares a member with an empty disk and an MQTT listener, which joins some numbers. */
@@ -92,14 +95,13 @@ final class Host {
         folder,
         "node-" + number,
         number,
-        1,
         MQTT.formatted(FIRST_MQTT_PORT + number) + clusterOf(number, joined));
   }
 
   /** Sets a key of the section {@code node} for the next start. */
   Host with(String setting) throws IOException {
     nodeSettings.put(setting.split(":")[0], ", " + setting);
-    configuration = parse(1, clusterSettings);
+    configuration = parse(clusterSettings);
     return this;
   }
 
@@ -109,9 +111,14 @@ final class Host {
     return configure();
   }
 
+  /** Uses one event loop at all later starts, for tests that count connections or packets. */
+  Host withOneLoop() throws IOException {
+    return withLimits(List.of("transport.loops=1"));
+  }
+
   /** Applies the original configuration at the next start, with settings as {@code key=value}. */
   Host configure(String... settings) throws IOException {
-    configuration = parse(1, clusterSettings, settings);
+    configuration = parse(clusterSettings, settings);
     return this;
   }
 
@@ -136,12 +143,12 @@ final class Host {
 
   /** Starts the killed node without its cluster settings, and with others as {@code key=value}. */
   void startAlone(String... settings) throws IOException {
-    configuration = parse(1, "", settings);
+    configuration = parse("", settings);
     start();
   }
 
-  private EffectiveConfiguration parse(int loops, String cluster, String... settings)
-      throws IOException {
+  private EffectiveConfiguration parse(String cluster, String... settings) throws IOException {
+    int loops = LOOPS.get(number() % LOOPS.size());
     String text =
         CONFIGURATION.formatted(
             name, data, String.join("", nodeSettings.values()), loops, port, cluster);
@@ -163,13 +170,13 @@ final class Host {
             .collect(Collectors.joining(", ")));
   }
 
-  private Host(Path folder, String name, int number, int loops, String cluster) throws IOException {
+  private Host(Path folder, String name, int number, String cluster) throws IOException {
     this.name = name;
     this.port = FIRST_CLIENT_PORT + number;
     this.data = folder.resolve(name);
     this.snapshot = folder.resolve(name + ".snapshot");
     this.clusterSettings = cluster;
-    this.configuration = parse(loops, cluster);
+    this.configuration = parse(cluster);
     delete(data);
   }
 

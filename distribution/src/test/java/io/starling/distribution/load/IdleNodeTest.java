@@ -80,7 +80,7 @@ class IdleNodeTest {
   }
 
   private Cluster startAlone() throws IOException {
-    Host host = new Host(folder, "single", 0, 1, false);
+    Host host = new Host(folder, "single", 0, false).withOneLoop();
     host.start();
     return new Cluster(List.of(host), new Random(1));
   }

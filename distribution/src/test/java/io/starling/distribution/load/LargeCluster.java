@@ -85,7 +85,7 @@ public final class LargeCluster implements Callable<List<Double>> {
 
   private void start() throws Exception {
     for (int i = 0; i < size; i++) {
-      hosts.add(new Host(folder, "node-" + i, i, 1, /* isClustered= */ true));
+      hosts.add(new Host(folder, "node-" + i, i, /* isClustered= */ true).withOneLoop());
     }
     cluster = new Cluster(hosts, new Random()); // The simulation seeds it.
     cluster.startAll();

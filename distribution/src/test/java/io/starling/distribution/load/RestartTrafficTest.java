@@ -63,7 +63,7 @@ class RestartTrafficTest {
 
   private void startCluster() throws Exception {
     for (int i = 0; i < NODES; i++) {
-      hosts.add(new Host(folder, "node-" + i, i, 1, /* isClustered= */ true));
+      hosts.add(new Host(folder, "node-" + i, i, /* isClustered= */ true).withOneLoop());
     }
     cluster = new Cluster(hosts, new Random(1));
     hosts.getFirst().start();

@@ -53,7 +53,7 @@ class RouteCheckTrafficTest {
     String shortened = System.clearProperty(INTERVAL_PROPERTY);
     try {
       for (int i = 0; i < nodes; i++) {
-        hosts.add(new Host(folder, "node-" + i, i, 1, /* isClustered= */ true));
+        hosts.add(new Host(folder, "node-" + i, i, /* isClustered= */ true).withOneLoop());
         hosts.getLast().start();
       }
     } finally {

@@ -44,7 +44,7 @@ class KilledNodeTest {
 
   private static final String CONFIGURATION =
       """
-      transport: {io: nio, loops: 1}
+      transport: {io: nio}
       postgres: {connections: {default: {url: "%s", poll-interval: 200ms}}}
       realms:
         - uri: starling.master
