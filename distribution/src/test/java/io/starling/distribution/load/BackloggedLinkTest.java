@@ -152,7 +152,7 @@ class BackloggedLinkTest extends AlarmScenarios {
 
   private void startWith(ItemKind kind, int nodes) throws Exception {
     Simulation.current().watchConnections(new SlowLinks(BYTES_PER_SECOND));
-    replica = start(nodes);
+    replica = start(nodes, "transport.loops=1"); // All data then shares the burst's connection.
     origin = fleet.hosts.getFirst();
     items = new StoredItems(fleet.cluster, Set.of(kind));
     items.writeAt(origin);
