@@ -83,6 +83,7 @@ public final class Churn implements Callable<Void> {
     Host host = fleet.hosts.getFirst();
     ChurnCycles cycles = new ChurnCycles(fleet.cluster, host);
 
+    cycles.useLastingRealmsOnAllLoops();
     long earlyCost = runUntil(few, cycles);
     Footprint early = Footprint.baseline(fleet.hosts, folder);
     List<Key> earlyKeys = keysOf(host);

@@ -63,6 +63,19 @@ final class ChurnCycles {
     createRealm(REALM);
   }
 
+  /** A loop builds its part of a realm at the first use, which must precede the baseline. */
+  void useLastingRealmsOnAllLoops() throws InterruptedException {
+    Thread.sleep(Cluster.REPLICATION);
+    for (Host each : cluster.hosts()) {
+      for (int i = 0; i < each.loops(); i++) {
+        cluster.join(each, "starling.master", "root", new SessionListener() {}).close();
+      }
+      for (int i = 0; i < each.loops(); i++) {
+        cluster.join(each, REALM, Application.USER, new SessionListener() {}).close();
+      }
+    }
+  }
+
   boolean hasCalled(String procedure) {
     return called.contains(procedure);
   }

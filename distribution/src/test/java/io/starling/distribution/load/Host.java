@@ -148,10 +148,9 @@ final class Host {
   }
 
   private EffectiveConfiguration parse(String cluster, String... settings) throws IOException {
-    int loops = LOOPS.get(number() % LOOPS.size());
     String text =
         CONFIGURATION.formatted(
-            name, data, String.join("", nodeSettings.values()), loops, port, cluster);
+            name, data, String.join("", nodeSettings.values()), loops(), port, cluster);
     List<String> all = Stream.concat(limits.stream(), Stream.of(settings)).toList();
     String key = text + all;
     if (!PARSED.containsKey(key)) {
@@ -186,6 +185,11 @@ final class Host {
 
   int number() {
     return port - FIRST_CLIENT_PORT;
+  }
+
+  /** Returns the number of event loops, unless a setting replaces it. */
+  int loops() {
+    return LOOPS.get(number() % LOOPS.size());
   }
 
   int mqttPort() {
