@@ -66,7 +66,7 @@ public final class BridgeAdvice {
           uri + " has no durable history, so its events are not forwarded until you add one");
     }
     if (share.durability() == Durability.LIVE_BY_DEFAULT) {
-      DurableHistories.partialCoverWarning(realm, share.names().match(), Uri.of(uri))
+      DurableHistories.liveEntryWarning(realm, share.names().match(), Uri.of(uri))
           .ifPresent(warnings::add);
     }
     share

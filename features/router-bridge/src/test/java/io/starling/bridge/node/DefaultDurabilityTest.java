@@ -37,6 +37,8 @@ class DefaultDurabilityTest {
           event_history:
             - {uri: com.shop.sold, durable: true}
             - {uri: com.few., match: prefix, durable: true, events: 3, full: refuse}
+            - {uri: com.large, durable: true, size: 16MiB, full: refuse}
+            - {uri: com.brief, durable: true, time: 2s}
         - uri: centre
           security_enabled: false
       """;
@@ -75,10 +77,12 @@ class DefaultDurabilityTest {
     return "ws://" + node.node().listeners().get("http").getFirst() + "/ws";
   }
 
-  private void load(Map<?, ?>... topics) {
+  private Object load(Map<?, ?>... topics) {
     Map<String, ?> realm = Map.of("uri", "shop", "remote_uri", "centre", "topics", List.of(topics));
-    admin("bridge.load", Map.of("name", "b", "urls", List.of(url()), "realms", List.of(realm)));
+    Object answer =
+        admin("bridge.load", Map.of("name", "b", "urls", List.of(url()), "realms", List.of(realm)));
     awaitStatus("state", "open");
+    return answer;
   }
 
   private Map<?, ?> status() {
@@ -191,15 +195,32 @@ class DefaultDurabilityTest {
 
   @Test
   void aFullHistoryRefusesNothingForAnEntryThatIsDurableOnlyByDefault() {
-    load(Map.of("uri", "com.few.sold"));
+    load(Map.of("uri", "com.large"));
     pause();
-    for (int i = 0; i < 10; i++) {
-      assertThat(tryPublish(shop, "com.few.sold", i)).as("publication %d", i).isTrue();
+    PublishRequest large =
+        PublishRequest.to("com.large").withKwargs(Map.of("", "x".repeat(1 << 19)));
+    for (int i = 0; i < 48; i++) {
+      shop.publish(large.withArgs(i)).join();
     }
 
     resume();
-    awaitArrival("com.few.sold 7", "com.few.sold 8", "com.few.sold 9");
-    awaitStatus("durable_lost", 7L);
+    awaitStatus("pending", 0L);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> (Long) status().get("durable_lost") + arrived.size() == 48);
+    assertThat(arrived).hasSizeBetween(1, 47);
+  }
+
+  @Test
+  void anEntryStaysLiveIfItsHistoryHoldsLessThanALiveBuffer() {
+    Object answer = load(Map.of("uri", "com.few.sold"), Map.of("uri", "com.brief"));
+    List<String> burst = IntStream.range(0, 500).mapToObj(i -> "com.few.sold " + i).toList();
+    for (int i = 0; i < burst.size(); i++) {
+      var _ = shop.publish("com.few.sold", i);
+    }
+
+    awaitArrival(burst.toArray(String[]::new));
+    assertThat(answer).asString().contains("com.few.sold is live", "com.brief is live");
   }
 
   @Test

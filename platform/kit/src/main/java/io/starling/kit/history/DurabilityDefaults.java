@@ -17,11 +17,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an outgoing entry without the key {@code durable} is durable. It is if one
- * durable history stores all its topics. Any other entry stays live, so that all its events cross,
- * in order.
+ * durable history, which is not too small, stores all its topics. Any other entry stays live, so
+ * that all its events cross, in order.
  *
  * <p>The decision is stored with the document: such an entry is durable while it has a start
  * position. A load decides at once. If a history is added or removed later, the document's owner
@@ -122,15 +123,21 @@ public final class DurabilityDefaults<T> {
   private static Decision decision(SecurityDirectory directory, boolean mayBecomeDurable) {
     return entry -> {
       Durability present = entry.durability();
-      return present.isDefault()
-          ? (mayBecomeDurable || present.isDurable()) && isStored(directory, entry)
-          : present.isDurable();
+      Realm realm = directory.realm(entry.realm());
+      return switch (present) {
+        case LIVE, DURABLE -> present.isDurable();
+        case DURABLE_BY_DEFAULT -> isStored(realm, entry);
+        case LIVE_BY_DEFAULT ->
+            mayBecomeDurable
+                && realm != null
+                && isStored(realm, entry)
+                && DurableHistories.outlastsLiveBuffer(realm, entry.match(), entry.topic());
+      };
     };
   }
 
   /** No history stores the router's own events. */
-  private static boolean isStored(SecurityDirectory directory, Entry entry) {
-    Realm realm = directory.realm(entry.realm());
+  private static boolean isStored(@Nullable Realm realm, Entry entry) {
     Uri topic = entry.topic();
     return !topic.isInNamespace("wamp")
         && !topic.isInNamespace("starling")

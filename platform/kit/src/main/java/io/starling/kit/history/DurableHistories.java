@@ -6,11 +6,17 @@ import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up the event histories of a local realm. */
 public final class DurableHistories {
+
+  // What a live entry buffers by default, and how long its partner can be slow.
+  private static final int LIVE_EVENTS = 65_536;
+  private static final long LIVE_BYTES = 16 << 20;
+  private static final Duration LIVE_TIME = Duration.ofMinutes(1);
 
   private DurableHistories() {}
 
@@ -29,11 +35,30 @@ public final class DurableHistories {
         .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, uri));
   }
 
-  /** Returns a warning if a live outgoing entry's pattern includes a durable history's topics. */
-  public static Optional<String> partialCoverWarning(
+  /**
+   * Returns whether the durable history of a pattern holds at least what a live entry buffers. A
+   * smaller one would evict events of a burst that a live entry delivers.
+   */
+  static boolean outlastsLiveBuffer(Realm realm, MatchPolicy match, Uri uri) {
+    HistorySettings history =
+        TopicMatch.closest(realm.definition().histories().durable(), match, uri);
+    return history != null
+        && (history.events() == 0 || history.events() >= LIVE_EVENTS)
+        && history.bytes() >= LIVE_BYTES
+        && !history.expiresWithin(LIVE_TIME);
+  }
+
+  /** Returns why an outgoing entry is live by default, if a durable history has its events. */
+  public static Optional<String> liveEntryWarning(
       @Nullable Realm realm, MatchPolicy match, Uri uri) {
-    if (realm == null || isDurable(realm, match, uri.text())) {
+    if (realm == null || outlastsLiveBuffer(realm, match, uri)) {
       return Optional.empty();
+    }
+    if (isDurable(realm, match, uri.text())) {
+      return Optional.of(
+          uri
+              + " is live, because its durable history is too small for a burst. An outage or a"
+              + " pause loses its events; raise the history's limits, or set durable: true");
     }
     return realm.definition().histories().durable().stream()
         .filter(each -> TopicMatch.covers(match, uri, each.match(), each.uri()))

@@ -371,7 +371,7 @@ final class BrokerRules<R extends BrokerRule>
     Realm realm = realms.directory().realm(rule.realm());
     for (OutgoingEntry entry : rule.out()) {
       if (entry.durability() == Durability.LIVE_BY_DEFAULT) {
-        DurableHistories.partialCoverWarning(realm, entry.match(), entry.topic())
+        DurableHistories.liveEntryWarning(realm, entry.match(), entry.topic())
             .ifPresent(edit::warn);
       }
     }
