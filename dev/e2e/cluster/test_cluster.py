@@ -180,7 +180,7 @@ def test_events_reach_exact_prefix_and_wildcard_subscriptions_of_another_node_on
             await publisher.publish(f'{NEWS}.mine', 'mine', options={'exclude_me': False})
 
             async def gets_its_own():
-                return own.items[-1].args == ['mine']
+                return any(event.args == ['mine'] for event in own.items)  # The other publisher's last event can follow.
             await eventually(gets_its_own)
 
     autobahn.run(case())
