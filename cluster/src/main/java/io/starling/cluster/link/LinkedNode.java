@@ -36,7 +36,9 @@ final class LinkedNode implements RemoteNode {
   private final Versions versions;
   private volatile int tag = -1;
   private volatile boolean reachable;
-  private volatile boolean takesCalls;
+  private volatile boolean isSilent = true;
+  private volatile boolean isLeaving;
+  private volatile boolean isDrained;
   private volatile boolean isCaughtUpWith;
   private volatile long clockOffsetMillis;
   private volatile long minRoundTripNanos;
@@ -73,12 +75,23 @@ final class LinkedNode implements RemoteNode {
 
   void setReachable(boolean now) {
     reachable = now;
-    takesCalls &= now;
   }
 
-  /** Says whether the node takes calls; one that cannot be reached takes none, whoever says so. */
-  void setTakesCalls(boolean now) {
-    takesCalls = now && reachable;
+  void setSilent(boolean now) {
+    isSilent = now;
+  }
+
+  void leaving() {
+    isLeaving = true;
+  }
+
+  boolean isLeaving() {
+    return isLeaving;
+  }
+
+  /** The link has ended, and its last events are routed. */
+  void drained() {
+    isDrained = true;
   }
 
   void setClockOffset(long millis) {
@@ -160,7 +173,17 @@ final class LinkedNode implements RemoteNode {
 
   @Override
   public boolean takesCalls() {
-    return takesCalls;
+    return isResponsive() && !isLeaving;
+  }
+
+  @Override
+  public boolean isResponsive() {
+    return reachable && !isSilent;
+  }
+
+  @Override
+  public boolean hasUnroutedEvents() {
+    return !reachable && !isDrained;
   }
 
   @Override

@@ -138,7 +138,6 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   private final long sentBefore;
   private final Farewell farewell;
   private boolean up;
-  private boolean leaving;
   private @Nullable DiskState diskState;
   private boolean parting;
 
@@ -218,7 +217,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
                 new OnDemandLink.Id(heartbeats.id(), number(), terms.side() == Side.DIALER),
                 heartbeats.liveness(),
                 new LinkTransport(this, control, lanes.reconnector())));
-    node.setTakesCalls(true);
+    node.setSilent(false);
     heartbeats.sendHeartbeat();
     home.up(this);
     stateTransfer.begin();
@@ -274,10 +273,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     switch (message) {
       case Heartbeat heartbeat -> heartbeats.take(heartbeat);
       case Forwarded batch -> home.relay().receive(batch.parcels(), System.nanoTime());
-      case Leaving _ -> {
-        leaving = true;
-        node.setTakesCalls(false);
-      }
+      case Leaving _ -> node.leaving();
       case DiskState state -> diskState = state;
       case Parting _ -> part();
       case EventsSent sent -> farewell.announced(sent.events());
@@ -401,8 +397,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
         end("the data connections did not open in time");
       }
     } else {
-      boolean isSilent = heartbeats.liveness().isSilent(now) || control.onDemand().isSlowToOpen();
-      node.setTakesCalls(!leaving && !isSilent);
+      node.setSilent(heartbeats.liveness().isSilent(now) || control.onDemand().isSlowToOpen());
       heartbeats.checkDeadline(now, this::end);
     }
   }
@@ -431,6 +426,9 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     control.close();
     routes.close();
     lanes.close();
+    if (lanes.areDrained()) {
+      node.drained();
+    }
     endWhenQuiet();
   }
 
@@ -446,7 +444,8 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
   /** Called after the end, when the data connections have delivered their last events. */
   void lanesDrained() {
-    if (leaving) {
+    node.drained();
+    if (node.isLeaving()) {
       farewell.reportLoss(eventsReceived());
     }
     home.drained(this);
@@ -544,7 +543,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   }
 
   State state() {
-    if (leaving) {
+    if (node.isLeaving()) {
       return State.LEAVING;
     }
     return node.takesCalls() ? State.UP : State.SILENT;

@@ -14,7 +14,7 @@ class LinkedNodeTest {
     node.setReachable(true);
     assertThat(node.takesCalls()).isFalse();
 
-    node.setTakesCalls(true);
+    node.setSilent(false);
 
     assertThat(node.takesCalls()).isTrue();
   }
@@ -22,12 +22,12 @@ class LinkedNodeTest {
   @Test
   void noCallGoesToANodeThatCannotBeReachedWhateverIsSaidOfItLater() {
     node.setReachable(true);
-    node.setTakesCalls(true);
+    node.setSilent(false);
 
     node.setReachable(false);
     assertThat(node.takesCalls()).isFalse();
 
-    node.setTakesCalls(true);
+    node.setSilent(false);
     assertThat(node.takesCalls()).isFalse();
   }
 }

@@ -670,7 +670,7 @@ class MeshTest {
   }
 
   /** Node a sends 1,000 events to a node that handles none, stops, and returns when that knows. */
-  private void stopAfterABurstTo(TestNode busy, int eventBytes) throws Exception {
+  private RemoteNode stopAfterABurstTo(TestNode busy, int eventBytes) throws Exception {
     TestNode a = TestNode.named("a").join(busy).start();
     a.awaitLinks("busy");
     busy.awaitLinks("a");
@@ -688,18 +688,21 @@ class MeshTest {
     a.mesh.leave();
     a.close();
     await().atMost(PATIENCE).until(() -> busy.core.forgotten.contains(sender));
+    return sender;
   }
 
   @Test
   @Execution(CONCURRENT)
   void aBusyNodeDeliversAllEventsOfAStoppedNodeAfterTheLinkHasEnded() throws Exception {
     TestNode busy = start(TestNode.named("busy"));
-    stopAfterABurstTo(busy, 10_000); // More than the sockets hold.
+    RemoteNode stopped = stopAfterABurstTo(busy, 10_000); // More than the sockets hold.
+    assertThat(stopped.hasUnroutedEvents()).isTrue();
 
     busy.core.keepsUp = true;
 
     await().atMost(PATIENCE).until(() -> busy.core.eventCount.get() == 1_000);
     assertThat(busy.core.events.stream().map(FakeCore.Came::id)).isSorted();
+    await().atMost(PATIENCE).until(() -> !stopped.hasUnroutedEvents());
   }
 
   @Test
@@ -731,6 +734,7 @@ class MeshTest {
 
     a.awaitState("b", State.LEAVING);
     assertThat(a.node("b").takesCalls()).isFalse();
+    assertThat(a.node("b").isResponsive()).isTrue();
     assertThat(a.node("b").isReachable()).isTrue();
     TestNode c = start(TestNode.named("c").join(a));
     c.awaitState("b", State.LEAVING);

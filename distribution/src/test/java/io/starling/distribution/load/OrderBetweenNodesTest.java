@@ -284,6 +284,26 @@ class OrderBetweenNodesTest extends AlarmScenarios {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
+  void aStoppingNodesMessagesKeepTheirOrder(int loopCount) throws Exception {
+    startWith(loopCount);
+    new Device(other, "watcher", observer("switch")).subscribe("com/switch");
+    Device publisher = new Device(origin, "switch", _ -> {});
+    Thread.sleep(MOMENT);
+
+    link.hold(origin, selectionOf("realm"));
+    publisher.publish("com/switch", 0, false, FIRST);
+    publisher.publish("com/switch", 1, false, SECOND);
+    Thread.sleep(MOMENT);
+    origin.terminate();
+    Thread.sleep(MOMENT.multipliedBy(5));
+    link.release();
+    Thread.sleep(DELAY);
+
+    assertThat(received.get("switch")).containsExactly(FIRST, SECOND);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
   void aDelayedTestamentSurvivesItsNode(int loopCount) throws Exception {
     startWith(loopCount);
     subscribe(other, "com.gone", observer("testament"));

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * Orders an action against a realm's events between nodes. A fence is a request that takes the same
- * queues as the events. It ends with its reply, even a refusal, or when its node stops or fails.
+ * queues as the events. It ends with its reply, even a refusal, or when its node has gone.
  *
  * <p>Each realm and node has one request in flight, and later callers share the next one.
  *
@@ -102,7 +102,7 @@ final class EventFences {
     Loop.postFromOutside(loop, work::run, 0);
   }
 
-  /** One request. A node that takes no calls gets the usual time for its reply, but no more. */
+  /** One request. A node that misses heartbeats gets the usual time for its reply, but no more. */
   private final class Round extends Timer {
     private final Key key;
     private final long dueNanos = loop.now() + NodeRequests.REPLY_TIME.toNanos();
@@ -116,12 +116,27 @@ final class EventFences {
     void start() {
       hasStarted = true;
       loop.timers().schedule(this, dueNanos);
-      requests.in(key.realm).askWithin(BACKLOG_MAX, List.of(key.node), key.request, _ -> end());
+      requests
+          .in(key.realm)
+          .askWithin(BACKLOG_MAX, List.of(key.node), key.request, _ -> requestEnded());
+    }
+
+    private void requestEnded() {
+      if (!awaitsLastEvents()) {
+        end();
+      }
+    }
+
+    /** The end of a link overtakes the events that wait here. */
+    private boolean awaitsLastEvents() {
+      return key.request instanceof Fence
+          && key.node.hasUnroutedEvents()
+          && loop.now() - dueNanos < BACKLOG_MAX.toNanos();
     }
 
     @Override
     public void expired(long nowNanos) {
-      if (key.node.takesCalls()) {
+      if (key.node.isResponsive() || awaitsLastEvents()) {
         loop.timers().schedule(this, nowNanos + HEARTBEAT_CHECK.toNanos());
       } else {
         end();

@@ -36,6 +36,16 @@ public interface RemoteNode {
   /** Returns whether the node takes new calls: not while it drains or does not answer. */
   boolean takesCalls();
 
+  /** Returns whether the link works, and the node sends its heartbeats, even if it is stopping. */
+  default boolean isResponsive() {
+    return takesCalls();
+  }
+
+  /** Returns whether the link has ended, and this node has not routed its last events yet. */
+  default boolean hasUnroutedEvents() {
+    return false;
+  }
+
   /** Returns whether the link has closed its connections, and no event waits for them. */
   default boolean isIdle() {
     return false;

@@ -175,14 +175,22 @@ public final class Connections {
   }
 
   /**
-   * The claim is repeated after another node's will, because that node may have queued it since.
+   * The claim is repeated after another node's will, because that node may have queued it since. A
+   * node that stops reports no arrival, so this node also waits for its events.
    */
   private void openAfterWills(Attachment attachment, Attachment.Request request) {
     Runnable claimAgain = unlessClosed(attachment, () -> claim(attachment, request));
+    ReportedWills reported = router.reportedWills();
+    String reporter = reported.reporterOf(attachment.id);
     if (wills.contains(attachment.id)) {
       wills.afterArrival(
           attachment.id, unlessClosed(attachment, () -> openAfterWills(attachment, request)));
-    } else if (!router.reportedWills().defer(attachment.id, claimAgain)) {
+    } else if (reporter != null) {
+      host.afterEventsOf(
+          reporter,
+          request.owner().realm(),
+          () -> host.later(() -> reported.afterArrival(attachment.id, claimAgain)));
+    } else {
       open(attachment, request);
     }
   }

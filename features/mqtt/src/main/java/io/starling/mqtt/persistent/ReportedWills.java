@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The other nodes' {@link WillsInTransit} that this node's claims must wait for. */
 final class ReportedWills {
@@ -36,19 +38,23 @@ final class ReportedWills {
     }
   }
 
-  /**
-   * Keeps an action until a session's will has arrived, or its node has been interrupted.
-   *
-   * @return false if no node has reported a will of the session
-   */
-  boolean defer(long id, Runnable action) {
-    for (Map<Long, List<Runnable>> byId : byNode.values()) {
-      List<Runnable> waiting = byId.get(id);
-      if (waiting != null) {
-        return waiting.add(action);
-      }
+  /** Returns a node that has reported a will of a session, or null. */
+  @Nullable String reporterOf(long id) {
+    return byNode.entrySet().stream()
+        .filter(reports -> reports.getValue().containsKey(id))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Runs an action when a session's reported will has arrived, or its node is interrupted. */
+  void afterArrival(long id, Runnable action) {
+    String node = reporterOf(id);
+    if (node == null) {
+      action.run();
+    } else {
+      Objects.requireNonNull(Objects.requireNonNull(byNode.get(node)).get(id)).add(action);
     }
-    return false;
   }
 
   /** A node's report of an arrival may never come. */
