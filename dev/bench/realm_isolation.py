@@ -8,7 +8,8 @@ The quiet realm sends 50 events and 50 calls per second between the nodes. The b
     replay         24 readers, each of a history of 4 MiB that only the first node has
 
 The run fails if Starling's quiet realm loses an event, has a failed call, or waits longer than 200 ms plus the time that the load's largest
-message takes on the link. NATS is only shown. It comes from NATS_SERVER or the PATH. Use an idle machine.
+message takes on the link. Each load first warms up the nodes, and waits during that time do not count.
+NATS is only shown. It comes from NATS_SERVER or the PATH. Use an idle machine.
 
     dev/run realm-isolation --busy-realms 10
     dev/run realm-isolation --loops 4
@@ -34,31 +35,27 @@ from isolation.loads import LOADS, BusyRealms, Load
 
 WAIT_SECONDS_MAX = 0.2
 BYTES_PER_MEGABIT = 125_000
-WARM_UP_SECONDS = 1
 
 
 async def measure(pair: pairs.Pair, busy: Apart[BusyRealms], load: Load, seconds: float) -> tuple[quiet.Experience, int]:
-    async def run() -> int:
-        return await asyncio.to_thread(busy.run, BusyRealms.run, load, seconds)
-
-    busy.run(BusyRealms.prepare, load)
-    return await quiet.observe(pair, run())
+    return await quiet.observe(pair, asyncio.to_thread(busy.run, BusyRealms.run, load, seconds))
 
 
 def run_loads(pair: pairs.Pair, realms: list[str], megabits: int, options: argparse.Namespace) -> Iterator[str]:
     """Prints a row for each load, and yields what has gone wrong."""
     link = f'{megabits} Mbit/s' if megabits else 'loopback'
-    asyncio.run(quiet.observe(pair, asyncio.sleep(WARM_UP_SECONDS, 0)))
     with contextlib.closing(Apart(BusyRealms(pair, realms))) as busy:
         busy.run(BusyRealms.give_way)
         for name in options.load:
+            busy.run(BusyRealms.prepare, LOADS[name])
+            cold, _ = asyncio.run(measure(pair, busy, LOADS[name], options.warm_up))
             seen, rate = asyncio.run(measure(pair, busy, LOADS[name], options.seconds))
             allowed = WAIT_SECONDS_MAX + (LOADS[name].largest_message / (megabits * BYTES_PER_MEGABIT) if megabits else 0)
             print(f'| {link} | {name} | {pair.title} | {rate:,} | {seen.sent} | {seen.lost_events} | {seen.failed_calls} '
                   f'| {seen.longest_wait * 1e3:,.0f} | {allowed * 1e3:,.0f} |', flush=True)
             problems = {
-                'the busy realms received nothing': not rate, 'the quiet realm lost events': seen.lost_events,
-                "the quiet realm's calls failed": seen.failed_calls, 'the quiet realm waited too long': seen.longest_wait > allowed}
+                'the busy realms received nothing': not rate, 'the quiet realm lost events': cold.lost_events + seen.lost_events,
+                "the quiet realm's calls failed": cold.failed_calls + seen.failed_calls, 'the quiet realm waited too long': seen.longest_wait > allowed}
             yield from (f'{name}, {link}: {problem}' for problem, has_occurred in problems.items() if has_occurred)
 
 
@@ -72,6 +69,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument('--load', nargs='+', choices=LOADS, default=list(LOADS), help='the loads to run (default: all)')
     parser.add_argument('--link', nargs='+', type=int, default=[0, 100], metavar='MBIT', help="the link's rates; 0 is plain loopback (default: 0 100)")
     parser.add_argument('--seconds', type=float, default=3, help='the length of each load (default: 3)')
+    parser.add_argument('--warm-up', type=float, default=10, metavar='SECONDS', help='how long each load runs before that (default: 10)')
     parser.add_argument('--busy-realms', type=int, default=1, help="how many realms divide the load's clients among themselves (default: 1)")
     parser.add_argument('--loops', type=int, help="each node's event loops (default: as shipped)")
     parser.add_argument('--heap', type=int, metavar='MIB', help="each node's heap (default: as shipped)")
@@ -79,8 +77,8 @@ def parse_options() -> argparse.Namespace:
                         help='the packaged trees of the two nodes (default: STARLING_HOME, or the one that was built)')
     parser.add_argument('--without-nats', action='store_true', help='measures only Starling')
     options = parser.parse_args()
-    if options.busy_realms < 1 or options.seconds <= 0 or min(options.link) < 0:
-        parser.error('--busy-realms and --seconds must be positive, and --link must not be negative')
+    if options.busy_realms < 1 or min(options.seconds, options.warm_up) <= 0 or min(options.link) < 0:
+        parser.error('--busy-realms, --seconds and --warm-up must be positive, and --link must not be negative')
     if not options.without_nats and not shutil.which(durable_nats.COMMAND):
         parser.error(f'{durable_nats.COMMAND} is not installed; set NATS_SERVER, or pass --without-nats')
     return options
