@@ -16,6 +16,8 @@ import { Who, whoIs } from './rights'
 import { usePlace } from './route'
 import { TopBar } from './topbar'
 
+const REALMS_MAX = 1000
+
 export function App() {
   const [login, setLogin] = useState(storedLogin)
   const [reason, setReason] = useState<string>()
@@ -59,7 +61,9 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
   // The administrator of one realm cannot list the others.
   const realms = useLoad(
     async () =>
-      login.realm ? [login.realm] : (await call('realm.list', [], { limit: 1000 })).map(({ uri }) => uri),
+      login.realm
+        ? [login.realm]
+        : (await call('realm.list', [], { limit: REALMS_MAX })).map(({ uri }) => uri),
     [login, segments.length === 1],
   )
   const who = useMemo(() => whoIs(login), [login])
@@ -68,7 +72,9 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
     setLast(located.realm)
   }
   const all = realms.value ?? []
-  const realm = located.realm || last || all.find((uri) => uri !== 'starling.master') || all[0] || ''
+  const isDeleted = all.length > 0 && all.length < REALMS_MAX && !all.includes(last)
+  const realm =
+    located.realm || (!isDeleted && last) || all.find((uri) => uri !== 'starling.master') || all[0] || ''
   // A visit to an integration's page can add or remove a tab.
   const integrations = useLoad(
     async () => (realm ? integrationsOf(login, realm) : []),

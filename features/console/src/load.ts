@@ -9,8 +9,17 @@ export interface Loaded<T> {
   reload: () => void
 }
 
+const reloads = new Set<() => void>()
+
+/** Loads everything again that is shown: the page, the menu and the alarms. Call it after any change. */
+export function refresh(): void {
+  for (const reload of reloads) {
+    reload()
+  }
+}
+
 /**
- * Asks the node, and again when one of the inputs changes.
+ * Asks the node, and again when one of the inputs changes or on `refresh`.
  *
  * @param seconds after which it asks again by itself; 0 for never. A page that nobody sees does not.
  */
@@ -31,6 +40,7 @@ export function useLoad<T>(load: () => Promise<T>, inputs: unknown[], seconds = 
   }, inputs)
   useEffect(() => {
     reload()
+    reloads.add(reload)
     // A request that is slow has to end: if another took its place, nobody would hear that it failed.
     const again = () => document.hidden || isWaiting.current || reload()
     const timer = seconds && setInterval(again, seconds * 1000)
@@ -39,6 +49,7 @@ export function useLoad<T>(load: () => Promise<T>, inputs: unknown[], seconds = 
     }
     return () => {
       latest.current++
+      reloads.delete(reload)
       clearInterval(timer)
       document.removeEventListener('visibilitychange', again)
     }
