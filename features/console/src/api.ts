@@ -67,6 +67,7 @@ const PATIENCE = 70_000
 
 let login: Login | undefined
 let onRefused: (refusal: Refusal) => void = () => {}
+let onWarnings: (procedure: string, warnings: string[]) => void = () => {}
 
 /** Makes all further requests as somebody, and says when the node lets them in no more. */
 export function actAs(who: Login | undefined, refused: (refusal: Refusal) => void): void {
@@ -74,7 +75,12 @@ export function actAs(who: Login | undefined, refused: (refusal: Refusal) => voi
   onRefused = refused
 }
 
-/** Calls a procedure of administration, such as `user.list`. */
+/** Sets the receiver of the warnings of all further calls. */
+export function reportWarnings(receiver: typeof onWarnings): void {
+  onWarnings = receiver
+}
+
+/** Calls a procedure of administration, such as `user.list`. The page shows the reply's warnings. */
 export function call<P extends keyof Results>(
   procedure: P,
   args?: Arguments,
@@ -83,10 +89,17 @@ export function call<P extends keyof Results>(
 /** Calls a procedure whose name is known only at run time. */
 export function call<T>(procedure: string, args?: Arguments, kwargs?: Keywords): Promise<T>
 export async function call<T>(procedure: string, args: Arguments = [], kwargs: Keywords = {}): Promise<T> {
-  return (await ask<T>(procedure, args, kwargs)).value
+  const report = onWarnings // A late reply must not reach the next page.
+  let answer: Answer<T> | undefined
+  try {
+    answer = await ask<T>(procedure, args, kwargs)
+    return answer.value
+  } finally {
+    report(procedure, answer?.warnings ?? [])
+  }
 }
 
-/** Does the same for an answer with remarks. */
+/** Calls a procedure, and leaves its warnings to the caller. */
 export function ask<P extends keyof Results>(
   procedure: P,
   args?: Arguments,

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { useErrorBoundary, useMemo, useState } from 'preact/hooks'
 import { ActiveAlarms, usePolledAlarms } from './alarms'
-import { actAs, call, type Login } from './api'
+import { actAs, ask, type Login } from './api'
 import { integrationsOf } from './integrations'
 import { useLoginLink } from './link'
 import { asRefusal, useLoad } from './load'
@@ -9,7 +9,7 @@ import { BOOTSTRAP, logOut, storedLogin } from './login'
 import { Menu, Tabs } from './menu'
 import { FirstPage } from './pages/first'
 import { LoginPage } from './pages/login'
-import { Failure } from './parts/page'
+import { Failure, PageWarnings } from './parts/page'
 import { locate, pageOf } from './places'
 import { logOutAtProvider } from './providers'
 import { Who, whoIs } from './rights'
@@ -63,7 +63,7 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
     async () =>
       login.realm
         ? [login.realm]
-        : (await call('realm.list', [], { limit: REALMS_MAX })).map(({ uri }) => uri),
+        : (await ask('realm.list', [], { limit: REALMS_MAX })).value.map(({ uri }) => uri),
     [login, segments.length === 1],
   )
   const who = useMemo(() => whoIs(login), [login])
@@ -93,6 +93,7 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
             <TopBar located={located} />
             <Tabs located={located} />
             <main id="content" tabIndex={-1} key={`${visit}`}>
+              <PageWarnings />
               <Guard>{pageOf(located)}</Guard>
             </main>
           </div>

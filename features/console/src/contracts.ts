@@ -1,5 +1,5 @@
 // A realm's descriptions, as `contract.export` returns them.
-import { ask, call } from './api'
+import { call } from './api'
 import type {
   ContractDocumentProcedures,
   ContractDocumentProceduresExamples,
@@ -26,7 +26,7 @@ export type Side = 'procedures' | 'topics'
 
 export const ROUTES_MAX = 1000
 
-export const contractOf = (realm: string) => ask<RealmContract>('contract.export', [realm])
+export const contractOf = (realm: string) => call<RealmContract>('contract.export', [realm])
 
 /** Returns the registrations or subscriptions whose URIs contain a text, up to `ROUTES_MAX`. */
 export const routesOf = (realm: string, side: Side, search = '') =>

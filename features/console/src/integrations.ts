@@ -1,5 +1,5 @@
 // The integrations that a node offers, and which of them are in use.
-import { call, type Login } from './api'
+import { ask, type Login } from './api'
 import type { DocumentKind } from './model'
 import { to } from './route'
 import { capital } from './text'
@@ -48,17 +48,17 @@ function addressOf({ name, per_realm }: DocumentKind, realm: string): string {
   return own[name] ?? (per_realm ? to('realms', realm, 'documents', name) : to('documents', name))
 }
 
+// The tabs load with every page, so their warnings are not the page's.
+const kindsOf = async (...realm: string[]) => (await ask('document.kinds', realm)).value
+
 const hasAny = (procedure: string, realm: string, search?: string) =>
-  call<unknown[]>(procedure, [realm], { limit: 1, search }).then(
-    (found) => found.length > 0,
+  ask<unknown[]>(procedure, [realm], { limit: 1, search }).then(
+    ({ value }) => value.length > 0,
     () => undefined,
   )
 
 export async function integrationsOf(login: Login, realm: string): Promise<Integration[]> {
-  const [ofRealm, ofCluster] = await Promise.all([
-    call('document.kinds', [realm]),
-    login.realm ? [] : call('document.kinds'),
-  ])
+  const [ofRealm, ofCluster] = await Promise.all([kindsOf(realm), login.realm ? [] : kindsOf()])
   const kinds = ofRealm
     .map((kind, at) => (kind.per_realm || kind.name === 'api' ? kind : (ofCluster[at] ?? kind)))
     .filter(({ name, documents }) => name !== 'consumer' && documents !== undefined)

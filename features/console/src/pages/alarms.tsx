@@ -48,10 +48,10 @@ export function AlarmsPage() {
       <Of loaded={active}>
         {(answer) => {
           const alarms = answer?.value.filter((alarm) => !node || affects(alarm, node)) ?? []
-          const isClear = answer && !alarms.length && !answer.warnings.length && !active.failure
+          const isClear = answer && !alarms.length && !answer.warnings.length
           return (
             <>
-              <Remarks of={answer?.warnings ?? []} />
+              <Remarks of={[...(answer?.warnings ?? []), ...(past.value?.warnings ?? [])]} />
               <AlarmList alarms={alarms} />
               {isClear && (
                 <p class="note good">{node ? `Node “${node}” has no alarm.` : 'No node has an alarm.'}</p>

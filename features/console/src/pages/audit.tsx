@@ -1,31 +1,23 @@
-import { useState } from 'preact/hooks'
-import { ask } from '../api'
+import { call } from '../api'
 import type { AuditEntry } from '../model'
-import { List, type Part } from '../parts/list'
-import { Facts, Heading, Remarks, Tag } from '../parts/page'
+import { List } from '../parts/list'
+import { Facts, Heading, Tag } from '../parts/page'
 import { Json } from '../parts/payload'
 import type { Column } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { instant, plain, when } from '../text'
 
 export function AuditLog() {
-  const [warnings, setWarnings] = useState<string[]>([])
-  const load = async ({ search, limit, after }: Part) => {
-    const answer = await ask('audit.read', [], { search, limit, before: after })
-    setWarnings(answer.warnings)
-    return answer.value
-  }
   return (
     <>
       <Heading
         text="Audit log"
         about="Changes, payload reads and actions in a user's name, from all nodes, newest first."
       />
-      <Remarks of={warnings} />
       <List
         of="entries"
         columns={COLUMNS}
-        load={load}
+        load={({ search, limit, after }) => call('audit.read', [], { search, limit, before: after })}
         name={({ time }) => time}
         detail={detail}
         empty="The audit log is empty."

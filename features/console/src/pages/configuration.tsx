@@ -1,4 +1,4 @@
-import { ask } from '../api'
+import { call } from '../api'
 import { useLoad } from '../load'
 import { Choice, Text } from '../parts/fields'
 import { Heading, Of, Remarks, Tag } from '../parts/page'
@@ -43,11 +43,11 @@ const SHOWN: [string, string][] = [
 ]
 
 export function Configuration() {
-  const loaded = useLoad(() => ask('cluster.configuration'), [])
+  const loaded = useLoad(() => call('cluster.configuration'), [])
   const [chosen, choose] = useNoted('node')
   const [shown, setShown] = useNoted('show', 'set')
   const [search, setSearch] = useNoted('search')
-  const nodes = loaded.value?.value ?? []
+  const nodes = loaded.value ?? []
   const node = nodes.find((each) => each.node === chosen) ?? nodes[0]
   const others = nodes
     .filter((other) => other !== node)
@@ -88,9 +88,8 @@ export function Configuration() {
         />
       </div>
       <Of loaded={loaded}>
-        {({ warnings }) => (
+        {() => (
           <>
-            <Remarks of={warnings} />
             <Remarks
               of={
                 node?.restart.length

@@ -15,7 +15,7 @@ import {
 import { FRESH, useLoad } from '../load'
 import type { RealmContract } from '../model'
 import { Text } from '../parts/fields'
-import { Heading, Of, Remarks, Section } from '../parts/page'
+import { Heading, Of, Section } from '../parts/page'
 import { Json } from '../parts/payload'
 import { SchemaView, Type, typesUsedBy } from '../parts/schema'
 import { Table } from '../parts/table'
@@ -44,9 +44,8 @@ export function Contracts({ realm }: { realm: string }) {
         <Text label="Filter by URI" value={filter} onInput={setFilter} isOptional />
       </div>
       <Of loaded={contract}>
-        {({ value, warnings }) => (
+        {(value) => (
           <>
-            <Remarks of={warnings} />
             <Section title="Procedures">
               <Index realm={realm} side="procedures" contract={value} filter={filter} />
             </Section>
@@ -119,7 +118,7 @@ export function ContractPage({
 }) {
   const side: Side = id === 'topics' ? 'topics' : 'procedures'
   const contract = useLoad(() => contractOf(realm), [realm])
-  const all = contract.value?.value[side] ?? {}
+  const all = contract.value?.[side] ?? {}
   const described = Object.hasOwn(all, uri) ? all[uri] : undefined
   const mayTry = useMay('try.call')
   const tryIt = (label: string, example: Example | undefined) =>
@@ -135,7 +134,7 @@ export function ContractPage({
         {tryIt('Try it', described?.examples?.[0])}
       </Heading>
       <Of loaded={contract}>
-        {({ value }) =>
+        {(value) =>
           described ? (
             <>
               {described.description && <p>{described.description}</p>}

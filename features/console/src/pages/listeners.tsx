@@ -1,17 +1,17 @@
 import { useAlarms } from '../alarms'
-import { ask, call } from '../api'
+import { call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Listener } from '../model'
 import { Act } from '../parts/change'
 import { useNodeFilter } from '../parts/nodes'
-import { Heading, Of, Remarks, Tag } from '../parts/page'
+import { Heading, Of, Tag } from '../parts/page'
 import { Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 
 export function Listeners() {
-  const listeners = useLoad(() => ask('cluster.listener.list'), [], FRESH)
+  const listeners = useLoad(() => call('cluster.listener.list'), [], FRESH)
   const here = useLoad(() => call('node.status'), []).value?.node
-  const [node, nodeChoice] = useNodeFilter(listeners.value?.value.map((listener) => listener.node) ?? [])
+  const [node, nodeChoice] = useNodeFilter(listeners.value?.map((listener) => listener.node) ?? [])
   return (
     <>
       <Heading
@@ -21,39 +21,36 @@ export function Listeners() {
         {nodeChoice}
       </Heading>
       <Of loaded={listeners}>
-        {({ value, warnings }) => (
-          <>
-            <Remarks of={warnings} />
-            <Table
-              rows={value.filter((listener) => !node || listener.node === node)}
-              keyOf={(listener) => `${listener.node} ${listener.name}`}
-              columns={[
-                { title: 'Listener', cell: ({ name }) => name },
-                { title: 'Node', cell: (listener) => listener.node },
-                { title: 'Type', isMinor: true, cell: ({ type }) => type },
-                {
-                  title: 'State',
-                  cell: ({ state }) => <Tag state={state === 'open' ? state : 'paused'}>{state}</Tag>,
-                },
-                {
-                  title: 'Addresses',
-                  cell: ({ urls }) =>
-                    urls.map((url) => (
-                      <div key={url}>
-                        <Uri of={url} />
-                      </div>
-                    )),
-                },
-                {
-                  title: 'Actions',
-                  isAct: true,
-                  cell: (listener) =>
-                    listener.for_clients &&
-                    listener.node === here && <Suspend listener={listener} onDone={listeners.reload} />,
-                },
-              ]}
-            />
-          </>
+        {(value) => (
+          <Table
+            rows={value.filter((listener) => !node || listener.node === node)}
+            keyOf={(listener) => `${listener.node} ${listener.name}`}
+            columns={[
+              { title: 'Listener', cell: ({ name }) => name },
+              { title: 'Node', cell: (listener) => listener.node },
+              { title: 'Type', isMinor: true, cell: ({ type }) => type },
+              {
+                title: 'State',
+                cell: ({ state }) => <Tag state={state === 'open' ? state : 'paused'}>{state}</Tag>,
+              },
+              {
+                title: 'Addresses',
+                cell: ({ urls }) =>
+                  urls.map((url) => (
+                    <div key={url}>
+                      <Uri of={url} />
+                    </div>
+                  )),
+              },
+              {
+                title: 'Actions',
+                isAct: true,
+                cell: (listener) =>
+                  listener.for_clients &&
+                  listener.node === here && <Suspend listener={listener} onDone={listeners.reload} />,
+              },
+            ]}
+          />
         )}
       </Of>
     </>

@@ -1,8 +1,8 @@
-import { ask } from '../api'
+import { call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { RefusedLogin } from '../model'
 import { Text } from '../parts/fields'
-import { Heading, Of, Remarks } from '../parts/page'
+import { Heading, Of } from '../parts/page'
 import { useScope } from '../parts/scope'
 import { type Column, Table } from '../parts/table'
 import { useNoted } from '../route'
@@ -31,7 +31,7 @@ const COLUMNS: Column<RefusedLogin>[] = [
 export function RefusedLogins() {
   const scope = useScope()
   const [who, setWho] = useNoted('who')
-  const logins = useLoad(() => ask('why.login', scope.args), [scope.realm], FRESH)
+  const logins = useLoad(() => call('why.login', scope.args), [scope.realm], FRESH)
   const isWanted = ({ authid, address }: RefusedLogin) =>
     [authid, address].join(' ').toLowerCase().includes(who.toLowerCase())
   return (
@@ -45,11 +45,8 @@ export function RefusedLogins() {
         <Text label="User or address" value={who} onInput={setWho} isOptional />
       </div>
       <Of loaded={logins}>
-        {({ value, warnings }) => (
-          <>
-            <Remarks of={warnings} />
-            <Table columns={COLUMNS} rows={value.filter(isWanted)} empty="No logins were refused recently." />
-          </>
+        {(value) => (
+          <Table columns={COLUMNS} rows={value.filter(isWanted)} empty="No logins were refused recently." />
         )}
       </Of>
     </>

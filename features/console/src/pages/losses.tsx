@@ -1,9 +1,9 @@
-import { type Answer, ask } from '../api'
+import { call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Loss, Passage } from '../model'
 import { Advice } from '../parts/advice'
 import { Choice } from '../parts/fields'
-import { Heading, Of, Remarks } from '../parts/page'
+import { Heading, Of } from '../parts/page'
 import { Party, sessionOf, useScope } from '../parts/scope'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
@@ -16,13 +16,10 @@ const ROWS = 200
 const FOLLOWING = ['starling.trace', 'starling.try.subscribe']
 
 /** Whoever stops a trace cancels a call, and has lost nothing. */
-async function lost(args: string[]): Promise<Answer<Loss[]>> {
-  const { value, warnings } = await ask('why.dropped', args)
-  return {
-    value: value.filter(({ uri, cause }) => !FOLLOWING.includes(uri ?? '') || cause !== 'canceled'),
-    warnings,
-  }
-}
+const lost = async (args: string[]) =>
+  (await call('why.dropped', args)).filter(
+    ({ uri, cause }) => !FOLLOWING.includes(uri ?? '') || cause !== 'canceled',
+  )
 
 /** What a message is, from whom and for whom. */
 export function Message({ of, hasRealm }: { of: Passage; hasRealm: boolean }) {
@@ -61,7 +58,7 @@ export function Losses() {
   const scope = useScope()
   const [cause, setCause] = useNoted('cause')
   const losses = useLoad(() => lost(scope.args), [scope.realm], FRESH)
-  const causes = new Set([...(losses.value?.value.map((loss) => loss.cause ?? '') ?? []), cause])
+  const causes = new Set([...(losses.value?.map((loss) => loss.cause ?? '') ?? []), cause])
   return (
     <>
       <Heading
@@ -84,11 +81,8 @@ export function Losses() {
         />
       </div>
       <Of loaded={losses}>
-        {({ value, warnings }) => (
-          <>
-            <Remarks of={warnings} />
-            <Latest losses={value.filter((loss) => !cause || loss.cause === cause)} hasRealm={!scope.realm} />
-          </>
+        {(value) => (
+          <Latest losses={value.filter((loss) => !cause || loss.cause === cause)} hasRealm={!scope.realm} />
         )}
       </Of>
     </>
@@ -99,7 +93,7 @@ export function Losses() {
 export function LossesOf({ realm, session }: { realm: string; session: number }) {
   const losses = useLoad(() => lost([realm]), [realm], FRESH)
   const isOwn = ({ from, to }: Loss) => [from, to].map(sessionOf).includes(session)
-  return <Of loaded={losses}>{({ value }) => <Latest losses={value.filter(isOwn)} hasRealm={false} />}</Of>
+  return <Of loaded={losses}>{(value) => <Latest losses={value.filter(isOwn)} hasRealm={false} />}</Of>
 }
 
 function Latest({ losses, hasRealm }: { losses: Loss[]; hasRealm: boolean }) {

@@ -1,7 +1,7 @@
-import { ask } from '../api'
+import { call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Violation } from '../model'
-import { Heading, Of, Remarks, Tag } from '../parts/page'
+import { Heading, Of, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { to } from '../route'
@@ -36,21 +36,18 @@ const columns = (realm: string): Column<Violation>[] => [
 ]
 
 export function Violations({ realm }: { realm: string }) {
-  const violations = useLoad(() => ask('contract.violation.list', [realm]), [realm], FRESH)
+  const violations = useLoad(() => call('contract.violation.list', [realm]), [realm], FRESH)
   return (
     <>
       <Heading text="Contract violations" about="Senders of invalid messages, on all nodes, newest first." />
       <Of loaded={violations}>
-        {({ value, warnings }) => (
-          <>
-            <Remarks of={warnings} />
-            <Table
-              columns={columns(realm)}
-              rows={value}
-              keyOf={({ uri, part, sender, mode }) => [uri, part, mode, sender].join(' ')}
-              empty="There are no violations. Only URIs in the mode warn or enforce are validated."
-            />
-          </>
+        {(value) => (
+          <Table
+            columns={columns(realm)}
+            rows={value}
+            keyOf={({ uri, part, sender, mode }) => [uri, part, mode, sender].join(' ')}
+            empty="There are no violations. Only URIs in the mode warn or enforce are validated."
+          />
         )}
       </Of>
     </>

@@ -164,16 +164,11 @@ const ATTEMPT_COLUMNS: Column<WebhookAttempt>[] = [
 ]
 
 function Attempts({ realm, name }: { realm: string; name: string }) {
-  const attempts = useLoad(() => ask('webhook.attempts', [realm, name]), [realm, name], LIVE)
+  const attempts = useLoad(() => call('webhook.attempts', [realm, name]), [realm, name], LIVE)
   return (
     <Section title="Recent attempts" about="Each node remembers its last 20 attempts until it restarts.">
       <Of loaded={attempts}>
-        {({ value, warnings }) => (
-          <>
-            <Remarks of={warnings} />
-            <Table rows={value} columns={ATTEMPT_COLUMNS} empty="There have been no attempts." />
-          </>
-        )}
+        {(rows) => <Table rows={rows} columns={ATTEMPT_COLUMNS} empty="There have been no attempts." />}
       </Of>
     </Section>
   )

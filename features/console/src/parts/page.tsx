@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
-import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { Refusal } from '../api'
-import type { Loaded } from '../load'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { type Refusal, reportWarnings } from '../api'
+import { type Loaded, refresh } from '../load'
 import { moodOf } from '../moods'
 import { count, sentence } from '../text'
 import { setTitle } from '../title'
@@ -111,13 +111,24 @@ export function Problem({
 /** What the node remarks on an answer, such as that others do not answer. */
 export const Remarks = ({ of }: { of: string[] }) => (
   <>
-    {of.map((text) => (
+    {[...new Set(of)].map((text) => (
       <p key={text} class="note warning" role="status">
         <Advice text={sentence(text)} />
       </p>
     ))}
   </>
 )
+
+/** The warnings in the latest reply of each procedure that the page has called. */
+export function PageWarnings() {
+  const [latest, setLatest] = useState<Record<string, string[]>>({})
+  // This must happen before the page's effects send their first requests.
+  useMemo(
+    () => reportWarnings((procedure, warnings) => setLatest((all) => ({ ...all, [procedure]: warnings }))),
+    [],
+  )
+  return <Remarks of={Object.values(latest).flat()} />
+}
 
 /** Shows what was asked for, or why it is not there. */
 export function Of<T>({
@@ -129,7 +140,7 @@ export function Of<T>({
 }) {
   return (
     <>
-      {loaded.failure && <Failure refusal={loaded.failure} retry={loaded.reload} />}
+      {loaded.failure && <Failure refusal={loaded.failure} retry={refresh} />}
       {loaded.value !== undefined && children(loaded.value)}
       {loaded.value === undefined && !loaded.failure && (
         <p class="quiet" role="status">
