@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
 import { Refusal } from './api'
 
-/** What was asked for; what was there before stays while it is asked for again. */
+/** What was asked for. The previous value stays while it loads again, but not after a failure. */
 export interface Loaded<T> {
   value: T | undefined
   failure: Refusal | undefined
@@ -35,7 +35,12 @@ export function useLoad<T>(load: () => Promise<T>, inputs: unknown[], seconds = 
       (value) => mine === latest.current && setState({ value, failure: undefined, isLoading: false }),
       (failure) =>
         mine === latest.current &&
-        setState((before) => ({ ...before, failure: asRefusal(failure), isLoading: false })),
+        setState((before) => ({
+          // An open dialog would vanish with the value, and with it what the user has typed.
+          value: document.querySelector('dialog') ? before.value : undefined,
+          failure: asRefusal(failure),
+          isLoading: false,
+        })),
     )
   }, inputs)
   useEffect(() => {

@@ -1,6 +1,7 @@
 import { call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { DataHolder, DataSubject } from '../model'
+import { Advice } from '../parts/advice'
 import { Heading, Of, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { count, sentence } from '../text'
@@ -15,7 +16,7 @@ export function Replicas() {
         {({ nodes, subjects }) => (
           <>
             <Section title="Nodes" about="A node is safe to stop if other nodes hold all of its data.">
-              <Table rows={nodes} columns={nodeColumns(!status.failure)} keyOf={({ name }) => name} />
+              <Table rows={nodes} columns={NODES} keyOf={({ name }) => name} />
             </Section>
             <Section title="Stored data">
               <Table
@@ -31,17 +32,27 @@ export function Replicas() {
   )
 }
 
-const nodeColumns = (isCurrent: boolean): Column<DataHolder>[] => [
+const NODES: Column<DataHolder>[] = [
   { title: 'Node', cell: ({ name }) => name },
   {
     title: 'State',
     isTight: true,
-    cell: ({ safe_to_stop }) => {
-      if (!isCurrent) return <Tag state="unknown" />
-      return safe_to_stop ? <Tag state="safe to stop" /> : <Tag state="at risk">needed</Tag>
-    },
+    cell: ({ safe_to_stop }) =>
+      safe_to_stop ? <Tag state="safe to stop" /> : <Tag state="at risk">needed</Tag>,
   },
-  { title: 'At risk', isWide: true, cell: ({ risks }) => risks.map(sentence).join(' ') },
+  {
+    title: 'At risk',
+    isWide: true,
+    cell: ({ risks }) => (
+      <ul class="steps">
+        {risks.map((risk) => (
+          <li key={risk}>
+            <Advice text={sentence(risk)} />
+          </li>
+        ))}
+      </ul>
+    ),
+  },
 ]
 
 const SUBJECTS: Column<DataSubject>[] = [

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { useLoad } from '../load'
+import { refresh, useLoad } from '../load'
 import { useNoted } from '../route'
 import { count } from '../text'
 import { Failure, Heading } from './page'
@@ -110,12 +110,12 @@ export function List<T extends object>({
             value={search}
             onInput={(event) => fromStart(setSearch)(event.currentTarget.value)}
           />
-          <button type="button" onClick={page.reload}>
+          <button type="button" onClick={refresh}>
             Refresh
           </button>
         </div>
       )}
-      {page.failure && <Failure refusal={page.failure} retry={page.reload} />}
+      {page.failure && <Failure refusal={page.failure} retry={refresh} />}
       <Table
         columns={columns}
         rows={rows}
