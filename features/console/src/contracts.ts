@@ -38,7 +38,7 @@ export const routesOf = (realm: string, side: Side, search = '') =>
 const isParameter = (component: string) => component.startsWith('{')
 
 /** Returns whether a route gets messages of a URI, in which `{name}` stands for any component. */
-export function receives({ uri, match }: Route, template: string): boolean {
+export function receives({ uri, match }: Pick<Route, 'uri' | 'match'>, template: string): boolean {
   const wanted = template.split('.')
   const parts = uri.split('.')
   const isLongEnough = match === 'prefix' ? parts.length <= wanted.length : parts.length === wanted.length

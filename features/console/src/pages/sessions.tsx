@@ -42,12 +42,9 @@ const columns = (realm: string): Column<ListedSession>[] => [
 ]
 
 export function Sessions({ realm }: { realm: string }) {
-  const all = useLoad(() => call('session.count', [realm]), [realm], FRESH)
   return (
     <>
-      <Heading text="Sessions">
-        {all.value !== undefined && <span class="quiet">{count(all.value)} in total</span>}
-      </Heading>
+      <Heading text="Sessions" />
       <SessionList realm={realm} />
     </>
   )
@@ -62,6 +59,7 @@ export function SessionList({ realm, user }: { realm: string; user?: string }) {
       columns={columns(realm)}
       load={(part) => call('session.list', [realm], { ...part, authid: user })}
       name={(session) => session.session}
+      {...(user === undefined && { seconds: FRESH, total: () => call('session.count', [realm]) })}
       empty={user === undefined ? 'This realm has no sessions.' : `“${user}” is not connected.`}
     />
   )

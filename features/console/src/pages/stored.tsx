@@ -1,11 +1,12 @@
-import { useState } from 'preact/hooks'
-import { call } from '../api'
-import { useLoad } from '../load'
+import { call, Refusal } from '../api'
+import { receives } from '../contracts'
+import { refresh } from '../load'
 import type { History } from '../model'
 import { contains, EventTable } from '../parts/events'
 import { Text, Time } from '../parts/fields'
 import { usePause } from '../parts/list'
 import { Of, Remarks } from '../parts/page'
+import { Pager, usePages } from '../parts/pager'
 import { useNoted } from '../route'
 import { count, counted } from '../text'
 
@@ -16,69 +17,53 @@ export function StoredEvents({ realm, history }: { realm: string; history: Histo
   const [topic, setTopic] = useNoted('topic')
   const [since, setSince] = useNoted('since')
   const [text, setText] = useNoted('contains')
-  const [positions, setPositions] = useState<string[]>([])
   const exact = usePause(topic)
-  const after = positions.at(-1) ?? since
-  const page = useLoad(
-    () =>
-      call('history.read', [realm, exact || history.uri], {
+  const page = usePages(
+    async (position) => {
+      // The node would read the topic from any history that has it.
+      if (exact && !receives(history, exact)) {
+        throw new Refusal(404, 'not_found', `this history does not store the topic “${exact}”`)
+      }
+      const content = await call('history.read', [realm, exact || history.uri], {
         match: exact ? 'exact' : history.match,
         limit: ROWS,
-        ...(after ? { after } : { last: ROWS }),
-      }),
-    [realm, history.uri, exact, after],
+        ...(since ? { after: position ?? since } : { last: ROWS }),
+      })
+      return { content, next: since && content.more && content.position }
+    },
+    [realm, history.uri, exact, since],
+    { version: history.stored_events === 0 },
   )
-  const fromStart = (set: (value: string) => void) => (value: string) => {
-    setPositions([])
-    set(value)
-  }
   return (
     <>
       <div class="tools">
         {history.match !== 'exact' && (
-          <Text label="Only this topic" value={topic} onInput={fromStart(setTopic)} isOptional />
+          <Text label="Only this topic" value={topic} onInput={setTopic} isOptional />
         )}
-        <Time label="From" value={since === 'earliest' ? '' : since} onInput={fromStart(setSince)} />
+        <Time label="From" value={since === 'earliest' ? '' : since} onInput={setSince} />
         <Text label="Filter this page" value={text} onInput={setText} isOptional />
-        <button type="button" onClick={() => fromStart(setSince)('earliest')}>
+        <button type="button" onClick={() => (since === 'earliest' ? page.turnTo(0) : setSince('earliest'))}>
           Oldest
         </button>
-        <button type="button" onClick={() => (after ? fromStart(setSince)('') : page.reload())}>
+        <button type="button" onClick={() => (since ? setSince('') : refresh())}>
           Latest
         </button>
       </div>
       <Of loaded={page}>
-        {({ events, position, more, missed }) => {
+        {({ content: { events, missed }, index }) => {
           const found = events.filter((event) => contains(event, text))
           return (
             <>
               <Remarks
-                of={
-                  missed && positions.length
-                    ? [`${counted(missed, 'event')} expired before this page was read`]
-                    : []
-                }
+                of={missed && index ? [`${counted(missed, 'event')} expired before this page was read`] : []}
               />
-              <EventTable events={after ? found : found.toReversed()} empty="No events match." />
+              <EventTable events={since ? found : found.toReversed()} empty="No events match." />
               <div class="tools" role="status">
                 <span class="quiet">
                   {text && `${count(found.length)} of `}
-                  {counted(events.length, 'event')}, {after ? 'oldest' : 'newest'} first
+                  {counted(events.length, 'event')}, {since ? 'oldest' : 'newest'} first
                 </span>
-                {positions.length > 0 && (
-                  <button type="button" onClick={() => setPositions(positions.slice(0, -1))}>
-                    Previous
-                  </button>
-                )}
-                {more && (
-                  <button
-                    type="button"
-                    disabled={page.isLoading}
-                    onClick={() => setPositions([...positions, position])}
-                  >
-                    Next
-                  </button>
-                )}
+                <Pager of={page} />
               </div>
             </>
           )

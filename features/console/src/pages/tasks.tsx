@@ -1,11 +1,12 @@
 import { useRef, useState } from 'preact/hooks'
 import { ask, call } from '../api'
-import { FRESH, LIVE, type Loaded, useLoad } from '../load'
+import { FRESH, LIVE, type Loaded, refresh, useLoad } from '../load'
 import type { InspectedTask, Payload, Task, TaskOutput, TaskStatus } from '../model'
 import { Act, Change, Opener } from '../parts/change'
 import { Choice, Text, Time } from '../parts/fields'
 import { usePause } from '../parts/list'
 import { Count, Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
+import { Pager, usePages } from '../parts/pager'
 import { PayloadViewer, Preview } from '../parts/payload'
 import { Table } from '../parts/table'
 import { conditionsOf, type TaskFilter, TaskRepair } from '../parts/task-repair'
@@ -32,7 +33,7 @@ export function Tasks({ realm }: { realm: string }) {
           <>
             <Remarks of={warnings} />
             <Procedures realm={realm} totals={value} onChange={totals.reload} />
-            {value.length > 0 && <Search realm={realm} totals={value} onChange={totals.reload} />}
+            {value.length > 0 && <Search realm={realm} totals={value} />}
           </>
         )}
       </Of>
@@ -79,22 +80,18 @@ interface RealmTotals {
   onChange: () => void
 }
 
-function Search({ realm, totals, onChange }: RealmTotals) {
+function Search({ realm, totals }: Omit<RealmTotals, 'onChange'>) {
   const [procedure, setProcedure] = useNoted('procedure')
   const [state, setState] = useNoted('state')
   const [owner, setOwner] = useNoted('owner')
   const [since, setSince] = useNoted('since')
   const [until, setUntil] = useNoted('until')
   const [id, setId] = useState('')
-  const [outcomes, setOutcomes] = useState<string[]>([])
+  const [outcome, setOutcome] = useState('')
   const unread = state === 'unread'
   const filter = { procedure, state: unread ? '' : state, owner: usePause(owner), since, until, unread }
   const open = (text: string) =>
     /^[0-9a-f]{32}$/.test(text) ? go(to('realms', realm, 'tasks', text)) : setId(text)
-  const onDone = (outcome: string) => {
-    setOutcomes([...outcomes, outcome])
-    onChange()
-  }
   return (
     <Section title="Newest tasks">
       <div class="tools">
@@ -116,14 +113,21 @@ function Search({ realm, totals, onChange }: RealmTotals) {
       <div class="tools">
         <Time label="Since" value={since} onInput={setSince} />
         <Time label="Before" value={until} onInput={setUntil} />
-        <TaskRepair realm={realm} filter={filter} onDone={onDone} />
+        <TaskRepair
+          realm={realm}
+          filter={filter}
+          onDone={(done) => {
+            setOutcome(done)
+            refresh()
+          }}
+        />
       </div>
-      {outcomes.length > 0 && (
+      {outcome && (
         <p class="note good" role="status">
-          {outcomes.at(-1)}
+          {outcome}
         </p>
       )}
-      <TaskList key={JSON.stringify([filter, outcomes.length])} realm={realm} filter={filter} />
+      <TaskList realm={realm} filter={filter} />
     </Section>
   )
 }
@@ -174,21 +178,21 @@ function Procedures({ realm, totals, onChange }: RealmTotals) {
 }
 
 function TaskList({ realm, filter }: { realm: string; filter: TaskFilter }) {
-  const [cursors, setCursors] = useState<string[]>([])
-  const after = cursors.at(-1)
-  const page = useLoad(
-    () =>
-      call('realm.task.list', [realm], {
+  const page = usePages(
+    async (after) => {
+      const { tasks, next } = await call('realm.task.list', [realm], {
         ...conditionsOf(filter),
         after,
         limit: ROWS,
-      }),
-    [realm, after],
-    FRESH,
+      })
+      return { content: tasks, next }
+    },
+    [realm, JSON.stringify(filter)],
+    { seconds: FRESH },
   )
   return (
     <Of loaded={page}>
-      {({ tasks, next }) => (
+      {({ content: tasks }) => (
         <>
           <Table
             rows={tasks}
@@ -210,16 +214,7 @@ function TaskList({ realm, filter }: { realm: string; filter: TaskFilter }) {
             ]}
           />
           <div class="tools">
-            {after && (
-              <button type="button" onClick={() => setCursors(cursors.slice(0, -1))}>
-                Previous
-              </button>
-            )}
-            {next && (
-              <button type="button" onClick={() => next === after || setCursors([...cursors, next])}>
-                Next
-              </button>
-            )}
+            <Pager of={page} />
           </div>
         </>
       )}

@@ -1,7 +1,6 @@
 // Who had the most traffic in the last minute: what is slow, who floods, and who calls what.
 
 import type { ComponentChildren } from 'preact'
-import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { useLoad } from '../load'
 import type { Top, TrafficRow } from '../model'
@@ -10,7 +9,7 @@ import { Count, Heading, Of, Remarks, Section } from '../parts/page'
 import { useScope } from '../parts/scope'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
-import { showing, to } from '../route'
+import { showing, to, useNoted } from '../route'
 import { bytes, count, millis } from '../text'
 
 const SECONDS = 5
@@ -238,12 +237,12 @@ function Ranking({
   columns: Column<TrafficRow>[]
   empty: string
 }) {
-  const [chosen, choose] = useState<Measure>()
+  const [chosen, choose] = useNoted(`${title.toLowerCase()}.sort`)
   const sum = (row: TrafficRow, measures: Measure[]) =>
     measures.reduce((all, key) => all + (row[key] ?? 0), 0)
-  const weight = (row: TrafficRow) => sum(row, chosen ? [chosen] : by)
+  const weight = (row: TrafficRow) => sum(row, chosen ? [chosen as Measure] : by)
   // The node tells the greatest only, so there is no other direction.
-  const onSort = (sort: string) => choose(sort.startsWith('-') ? (sort.slice(1) as Measure) : undefined)
+  const onSort = (sort: string) => choose(sort.startsWith('-') ? sort.slice(1) : '')
   return (
     <Section title={title}>
       <div class="ranking">

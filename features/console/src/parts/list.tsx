@@ -1,9 +1,10 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { refresh, useLoad } from '../load'
+import { refresh } from '../load'
 import { useNoted } from '../route'
 import { count } from '../text'
 import { Failure, Heading } from './page'
+import { Pager, usePages } from './pager'
 import { type Column, Table } from './table'
 
 /** Which part of a list the node is asked for. */
@@ -28,6 +29,8 @@ interface Listed<T> {
   isInside?: boolean
   /** How often a list of changing numbers reloads itself. */
   seconds?: number
+  /** Counts all rows of a list that can be long. It is too costly to poll while it is searched or sorted. */
+  total?: () => Promise<number>
   detail?: (row: T) => ComponentChildren
 }
 
@@ -66,37 +69,41 @@ export function List<T extends object>({
   version = 0,
   isInside = false,
   seconds = 0,
+  total,
   detail,
 }: Listed<T>) {
-  const [search, setSearch] = useNoted(isInside ? `${of}.search` : 'search')
-  const [sort, setSort] = useNoted(isInside ? `${of}.sort` : 'sort')
-  const [before, setBefore] = useState<unknown[]>([])
+  const prefix = isInside ? `${of}.` : ''
+  const [search, setSearch] = useNoted(`${prefix}search`)
+  const [sort, setSort] = useNoted(`${prefix}sort`)
   const wanted = usePause(search)
-  const after = before.at(-1)
-  const page = useLoad(
-    () => load({ search: wanted, sort, limit: ROWS + 1, after }),
-    [of, wanted, sort, after, version],
-    seconds,
+  const page = usePages(
+    async (after) => {
+      const [found, all] = await Promise.all([
+        load({ search: wanted, sort, limit: ROWS + 1, after }),
+        total?.().catch(() => undefined), // The user may be allowed to list, but not to count.
+      ])
+      const last = found.length > ROWS && found[ROWS - 1]
+      return {
+        content: { rows: found.slice(0, ROWS), all },
+        next: last && (name && !sort ? name(last) : last),
+      }
+    },
+    [of, wanted, sort],
+    { name: `${prefix}page`, seconds: total && (wanted || sort) ? 0 : seconds, version },
   )
-  const rows = page.value?.slice(0, ROWS) ?? []
-  const last = rows.at(-1)
-  const first = before.length * ROWS
+  const { rows = [], all } = page.value?.content ?? {}
+  const first = (page.value?.index ?? 0) * ROWS
 
   const isLoading = page.isLoading && !(seconds && page.value)
-  const hasMore = (page.value?.length ?? 0) > ROWS
   /** A few rows among other things need no tools. */
-  const isPlain = isInside && !hasMore && !search && !before.length
-
-  const fromStart = (set: (value: string) => void) => (value: string) => {
-    setBefore([])
-    set(value)
-  }
+  const isPlain = isInside && !page.value?.next && !search && !first
 
   const summary = () => {
-    if (isLoading || page.failure) {
-      return isLoading ? 'Loading …' : ''
+    if (isLoading) {
+      return 'Loading …'
     }
-    return isPlain || !rows.length ? '' : `${count(first + 1)} to ${count(first + rows.length)}`
+    const range = `${count(first + 1)} to ${count(first + rows.length)}`
+    return isPlain || !rows.length ? '' : all === undefined ? range : `${range}, ${count(all)} in total`
   }
 
   return (
@@ -108,7 +115,7 @@ export function List<T extends object>({
             aria-label={`Search ${of}`}
             placeholder={`Search ${of}`}
             value={search}
-            onInput={(event) => fromStart(setSearch)(event.currentTarget.value)}
+            onInput={(event) => setSearch(event.currentTarget.value)}
           />
           <button type="button" onClick={refresh}>
             Refresh
@@ -119,7 +126,7 @@ export function List<T extends object>({
       <Table
         columns={columns}
         rows={rows}
-        order={{ sort, onSort: fromStart(setSort) }}
+        order={{ sort, onSort: setSort }}
         isBusy={isLoading}
         detail={detail}
         keyOf={(seconds && name) || JSON.stringify}
@@ -127,19 +134,7 @@ export function List<T extends object>({
       />
       <div class="tools" role="status">
         <span class="quiet">{summary()}</span>
-        {before.length > 0 && (
-          <button type="button" onClick={() => setBefore(before.slice(0, -1))}>
-            Previous
-          </button>
-        )}
-        {last && !page.failure && hasMore && (
-          <button
-            type="button"
-            onClick={() => page.isLoading || setBefore([...before, name && !sort ? name(last) : last])}
-          >
-            Next
-          </button>
-        )}
+        <Pager of={page} />
       </div>
     </div>
   )
