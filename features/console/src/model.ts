@@ -1010,6 +1010,7 @@ export type DataSubject = {
   subject: string
   uncertain: boolean
   under_replicated: number
+  replicas: number
   unreachable: number
 }
 

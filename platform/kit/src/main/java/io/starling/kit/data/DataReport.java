@@ -36,6 +36,8 @@ public record DataReport(
    *     of some items
    * @param unreachable the items that are known to exist, and that no answering node stores. There
    *     can be more
+   * @param byReplicas the items that have had time to reach their replicas, by the number of
+   *     answering nodes that store them
    * @param onlyOn the items that one answering node stores and no other does, by that node
    * @param gaps the ranges before a stored item that at most one answering node stores, by their
    *     holders
@@ -49,6 +51,7 @@ public record DataReport(
       long repairable,
       boolean isUncertain,
       long unreachable,
+      Map<Integer, Long> byReplicas,
       Map<String, Long> onlyOn,
       Map<Set<String>, List<LostRange>> gaps) {}
 

@@ -109,6 +109,7 @@ public final class Inventory {
     long underReplicated = 0;
     long repairable = 0;
     long unreachable = 0;
+    Map<Integer, Long> byReplicas = new TreeMap<>();
     Map<String, Long> onlyOn = new TreeMap<>();
     for (Map.Entry<Long, List<Placed>> sequence : now.sequences.entrySet()) {
       long settled = (wanted > 1 ? earlier : now).lastOf(sequence.getKey());
@@ -117,6 +118,9 @@ public final class Inventory {
         items += holders > 0 ? segment.items : 0;
         if (segment.first <= settled) {
           unreachable += holders == 0 ? segment.items : 0;
+          if (holders > 0) {
+            byReplicas.merge(holders, segment.items, Long::sum);
+          }
           if (holders > 0 && holders < wanted) {
             underReplicated += segment.items;
             repairable += hasRoomFor(segment, now) ? segment.items : 0;
@@ -137,6 +141,7 @@ public final class Inventory {
         repairable,
         isUncertain,
         isUncertain ? unreachable : 0,
+        byReplicas,
         onlyOn,
         isUncertain || !onlyOn.isEmpty() ? gaps(now) : Map.of());
   }

@@ -38,6 +38,7 @@ class InventoryTest {
                 25,
                 false,
                 0,
+                Map.of(1, 25L, 2, 80L),
                 Map.of("a", 20L, "c", 5L),
                 Map.of(Set.of("a"), List.of(new LostRange(SEQUENCE, 41, 60)))));
   }
@@ -71,7 +72,9 @@ class InventoryTest {
         new Inventory(Map.of("a", holds(evicted, stored(51, 60)), "b", holds(stored(1, 60))));
 
     assertThat(row(all, 0))
-        .isEqualTo(new DataReport.Row(ORDERS, 2, true, 10, 0, 0, false, 0, Map.of(), Map.of()));
+        .isEqualTo(
+            new DataReport.Row(
+                ORDERS, 2, true, 10, 0, 0, false, 0, Map.of(2, 10L), Map.of(), Map.of()));
   }
 
   @Test

@@ -22,8 +22,8 @@ record DataStatus(String node, Supplier<Set<String>> members, DataSurvey data) {
       """
       DataStatus {
         nodes: DataHolder {name: string, self: boolean, safe_to_stop: boolean, risks: string[]}[],
-        subjects: DataSubject {realm: string, subject: string, copies: integer, items: integer,
-          under_replicated: integer, unreachable: integer, uncertain: boolean}[]
+        subjects: DataSubject {realm: string, subject: string, copies: integer, replicas: integer,
+          items: integer, under_replicated: integer, unreachable: integer, uncertain: boolean}[]
       }
       """;
 
@@ -32,11 +32,12 @@ record DataStatus(String node, Supplier<Set<String>> members, DataSurvey data) {
   }
 
   private Object view(DataReport report) {
+    Set<String> names = members.get();
     return Map.of(
         "nodes",
-        members.get().stream().sorted().map(name -> view(report, name)).toList(),
+        names.stream().sorted().map(name -> view(report, name)).toList(),
         "subjects",
-        report.subjects().stream().map(DataStatus::view).toList());
+        report.subjects().stream().map(row -> view(row, report, names.size())).toList());
   }
 
   private Object view(DataReport report, String name) {
@@ -90,13 +91,25 @@ record DataStatus(String node, Supplier<Set<String>> members, DataSurvey data) {
     return names;
   }
 
-  private static Object view(DataReport.Row row) {
+  /**
+   * The report asks for no more replicas than nodes have answered, since no repair could make them.
+   * An operator also needs to see the replicas that are missing because a member is down.
+   */
+  private static Object view(DataReport.Row row, DataReport report, int members) {
+    int wanted = Math.min(row.copies(), members);
+    int fewest = row.unreachable() > 0 ? 0 : Math.min(wanted, report.answered().size());
+    long underReplicated = 0;
+    for (Map.Entry<Integer, Long> items : row.byReplicas().entrySet()) {
+      fewest = Math.min(fewest, items.getKey());
+      underReplicated += items.getKey() < wanted ? items.getValue() : 0;
+    }
     Map<String, Object> view = new LinkedHashMap<>();
     view.put("realm", row.subject().realm().text());
     view.put("subject", row.subject().label());
     view.put("copies", row.copies());
+    view.put("replicas", fewest);
     view.put("items", row.items());
-    view.put("under_replicated", row.underReplicated());
+    view.put("under_replicated", underReplicated);
     view.put("unreachable", row.unreachable());
     view.put("uncertain", row.isUncertain());
     return view;

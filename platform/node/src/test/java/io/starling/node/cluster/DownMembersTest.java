@@ -103,7 +103,8 @@ class DownMembersTest {
             .findAny()
             .orElseThrow();
     Subject subject = new Subject(Uri.of("com.shop"), "history", "orders");
-    DataReport.Row row = new DataReport.Row(subject, 2, true, 1, 0, 0, true, 0, Map.of(), Map.of());
+    DataReport.Row row =
+        new DataReport.Row(subject, 2, true, 1, 0, 0, true, 0, Map.of(), Map.of(), Map.of());
     setUp(true, false, false);
     alarms.show(new DataReport(List.of(row), Set.of("0"), Map.of(), List.of("1", "2")));
     assertThat(unreachable.wrong().get().get(subject.toString())).endsWith("start 1, 2");

@@ -65,7 +65,7 @@ class CheckedArchiveTest {
   void eventsOnReplacedDisksAreAGap() throws IOException {
     Subject orders = new Subject(SHOP, "history", "orders");
     DataReport.Row row =
-        new DataReport.Row(orders, 2, true, 200, 0, 0, true, 100, Map.of(), Map.of());
+        new DataReport.Row(orders, 2, true, 200, 0, 0, true, 100, Map.of(), Map.of(), Map.of());
     DataReport report = new DataReport(List.of(row), Set.of("a", "b"), Map.of(), List.of("a", "b"));
 
     assertThat(gaps(report, true))
