@@ -1072,6 +1072,7 @@ export type EventPage = {
   events: StoredEvent[]
   missed: number
   more: boolean
+  cut: number
   position: string
 }
 

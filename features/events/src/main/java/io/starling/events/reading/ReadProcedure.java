@@ -19,10 +19,8 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +44,7 @@ public final class ReadProcedure {
   private static final String PAGE_SHAPE =
       """
       EventPage {
-        position: string, more: boolean, missed: integer,
+        position: string, more: boolean, missed: integer, cut: integer,
         events: StoredEvent {time: instant, publication: integer, topic: string, ...Payload}[]
       }
       """;
@@ -95,26 +93,39 @@ public final class ReadProcedure {
     Topic topic = topic(call);
     long limit = Math.min(call.numberKeyword("limit", EVENTS_MAX), EVENTS_MAX);
     long bytesMax = Math.min(PAGE_BYTES, call.call().answerSizeMax() / 4);
-    try (Scan scan = new Scan(router.get(), topic, start(call, topic, now));
+    long last = call.numberKeyword("last", 0);
+    long newest = last <= limit ? last : 0; // A larger number is read in several pages.
+    try (Scan scan = new Scan(router.get(), topic, start(call, topic, last, now));
         ValueMemory.Share memory = values.openAdministration(call.call().realm())) {
       EventView view = new EventView(memory, call.call().answerSizeMax() / 2);
-      List<Object> events = new ArrayList<>();
+      Deque<PlacedEvent> events = new ArrayDeque<>();
       long bytes = 0;
+      long cut = 0;
       PlacedEvent next = scan.peek(call.flagKeyword("wait") ? WAIT : Duration.ZERO);
       while (next != null && events.size() < limit) {
         bytes += view.cost(next);
+        while (bytes > bytesMax && !events.isEmpty() && cut + events.size() < newest) {
+          bytes -= view.cost(events.remove());
+          cut++;
+        }
         if (bytes > bytesMax && !events.isEmpty()) {
           break;
         }
-        events.add(view.of(next));
+        events.add(next);
         scan.advance();
         next = scan.peek(Duration.ZERO);
       }
+      if (cut > 0) {
+        call.warn(
+            "a page is limited to %d KiB, so it has only the newest %d of %d events"
+                .formatted(bytesMax >> 10, events.size(), cut + events.size()));
+      }
       Map<String, Object> page = new LinkedHashMap<>();
-      page.put("events", events);
+      page.put("events", events.stream().map(view::of).toList());
       page.put("position", scan.place().text());
       page.put("more", next != null);
       page.put("missed", scan.missed());
+      page.put("cut", cut);
       call.continuesAfter(next == null ? null : page.get("position"));
       return page;
     }
@@ -137,9 +148,8 @@ public final class ReadProcedure {
     return new Topic(call.realm().uri(), match, uri);
   }
 
-  private Start start(AdminCall call, Topic topic, long now) {
+  private Start start(AdminCall call, Topic topic, long last, long now) {
     Object after = call.call().kwargs().get("after");
-    long last = call.numberKeyword("last", 0);
     if (last > 0 && after != null) {
       throw AdminException.invalid("specify either 'after' or 'last', not both");
     }

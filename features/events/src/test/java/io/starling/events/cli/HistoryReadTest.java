@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
+import io.starling.client.CallResult;
 import io.starling.client.ClientConfig;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
@@ -67,15 +68,35 @@ class HistoryReadTest {
     events.forEach(event -> node.publish("com.shop.large", event));
 
     assertThat(node.read("com.shop.large").equals(events)).isTrue();
+    assertThat(node.read("com.shop.large --last 5").equals(events.subList(2, 7))).isTrue();
+  }
+
+  @Test
+  void aPageOfTheLastEventsThatIsTooLargeKeepsTheNewest() {
+    IntStream.range(0, 7).forEach(i -> node.publish("com.shop.cut", i + "x".repeat(200_000)));
+
+    try (WampClient client = connectRoot()) {
+      CallRequest read = CallRequest.to("starling.history.read").withArgs("shop", "com.shop.cut");
+      CallResult result = client.call(read.withKwargs(Map.of("last", 5))).join();
+
+      assertThat(result.value().toString().replace("x", ""))
+          .containsSubsequence("args=[5]", "args=[6]")
+          .contains("more=false", "cut=3");
+      assertThat(result.kwargs().toString()).contains("only the newest 2 of 5 events");
+    }
+  }
+
+  private static WampClient connectRoot() {
+    return WampClient.connect(
+            ClientConfig.builder(node.url(), "starling.master")
+                .authentication(Authentication.wampCra("root", "secret"))
+                .build())
+        .join();
   }
 
   @Test
   void aWaitingCallReturnsTheNextEvent() {
-    ClientConfig root =
-        ClientConfig.builder(node.url(), "starling.master")
-            .authentication(Authentication.wampCra("root", "secret"))
-            .build();
-    try (WampClient client = WampClient.connect(root).join()) {
+    try (WampClient client = connectRoot()) {
       CallRequest read = CallRequest.to("starling.history.read").withArgs("shop", "com.shop.live");
       Object position = ((Map<?, ?>) client.call(read).join().value()).get("position");
       var waiting = client.call(read.withKwargs(Map.of("after", position, "wait", true)));
