@@ -832,6 +832,7 @@ export type ConsumerProgress = {
   delayed: number
   in_flight: number
   last_error: string | null
+  last_error_at: string | null
   missed: number
   missed_by_cause: { [key: string]: number }
   next_attempt: string | null
@@ -851,6 +852,7 @@ export type ConsumerStatus = {
   delayed?: number
   in_flight?: number
   last_error?: string | null
+  last_error_at?: string | null
   lost: number
   missed?: number
   missed_by_cause?: { [key: string]: number }
@@ -881,6 +883,7 @@ export type ConsumerView = {
   in_flight: number
   key?: string | null
   last_error: string | null
+  last_error_at: string | null
   match: string
   missed: number
   missed_by_cause: { [key: string]: number }
@@ -1007,10 +1010,10 @@ export type DataSubject = {
   copies: number
   items: number
   realm: string
+  replicas: number
   subject: string
   uncertain: boolean
   under_replicated: number
-  replicas: number
   unreachable: number
 }
 
@@ -1069,10 +1072,10 @@ export type ErrorBody = {
 }
 
 export type EventPage = {
+  cut: number
   events: StoredEvent[]
   missed: number
   more: boolean
-  cut: number
   position: string
 }
 

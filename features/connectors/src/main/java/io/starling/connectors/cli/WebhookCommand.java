@@ -110,7 +110,8 @@ public final class WebhookCommand {
           "skipped",
           "next_attempt",
           "waits",
-          "last_error");
+          "last_error",
+          "last_error_at");
       return 0;
     }
   }

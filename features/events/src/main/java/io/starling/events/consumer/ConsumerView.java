@@ -35,7 +35,8 @@ final class ConsumerView {
           "missed_by_cause",
           "skipped",
           "waits",
-          "last_error");
+          "last_error",
+          "last_error_at");
 
   static final String SHAPE =
       """
@@ -44,7 +45,7 @@ final class ConsumerView {
         retrying: integer, next_attempt: instant | null, delayed: integer, dead_letters: integer,
         rate: number, oldest_pending_seconds: integer | null, behind_since: instant | null,
         missed: integer, missed_by_cause: {*: integer}, skipped: integer, waits: string | null,
-        last_error: string | null
+        last_error: string | null, last_error_at: instant | null
       }
       """;
 
@@ -93,6 +94,8 @@ final class ConsumerView {
           case BY_WORKER -> ConsumerAlarms.pausedByWorker(definition);
         });
     view.put("last_error", error == null ? null : ErrorText.withoutMessage(error));
+    long failed = state.lastErrorMillis();
+    view.put("last_error_at", failed == 0 ? null : Instant.ofEpochMilli(failed).toString());
     return view;
   }
 }

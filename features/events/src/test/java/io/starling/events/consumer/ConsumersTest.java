@@ -14,6 +14,7 @@ import io.starling.testing.FullTier;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.SerializerFormat;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,8 @@ class ConsumersTest {
     await().until(() -> attempts.size() == 3);
     assertThat(attempts).containsExactly(1L, 2L, 3L);
     await().until(() -> "com.billing.error.no_paper: buy some".equals(told().get("last_error")));
+    assertThat(Instant.parse((String) told().get("last_error_at")))
+        .isBetween(Instant.now().minusSeconds(600), Instant.now());
   }
 
   @Test

@@ -48,15 +48,17 @@ public record Report(
    *     do not include. It never rises, and each report passes it on
    * @param waits for what it waits; null when it goes on
    * @param lastError why an event failed last; null when none did
+   * @param lastErrorMillis when that was, in milliseconds since 1970; 0 if unknown
    */
   public record State(
       long behindSince,
       long carriedExpired,
       @Nullable String waits,
       @Nullable String lastError,
+      long lastErrorMillis,
       Activity activity) {
 
-    public static final State NEW = new State(0, 0, null, null, Activity.NONE);
+    public static final State NEW = new State(0, 0, null, null, 0, Activity.NONE);
 
     /** Limits the strings, so that a report always fits in the store. */
     public State {
@@ -65,11 +67,11 @@ public record Report(
     }
 
     public State waiting(@Nullable String reason) {
-      return new State(behindSince, carriedExpired, reason, lastError, activity);
+      return new State(behindSince, carriedExpired, reason, lastError, lastErrorMillis, activity);
     }
 
     public State withoutOpenEvents() {
-      return new State(0, carriedExpired, waits, lastError, activity);
+      return new State(0, carriedExpired, waits, lastError, lastErrorMillis, activity);
     }
   }
 
@@ -101,6 +103,7 @@ public record Report(
     form.put("missed", state.carriedExpired);
     form.put("waits", state.waits);
     form.put("last_error", state.lastError);
+    form.put("last_error_at", state.lastErrorMillis);
     form.put("activity", state.activity.write());
     form.put("backlog", backlog.write());
     form.put("letters", letters == null ? null : letters.write());
@@ -128,6 +131,7 @@ public record Report(
             number(form, "missed"),
             (String) form.get("waits"),
             (String) form.get("last_error"),
+            form.get("last_error_at") instanceof Long millis ? millis : 0,
             Activity.read(form.get("activity"))),
         Backlog.read(form.get("backlog")),
         form.get("retry_request") instanceof Long request ? request : 0);

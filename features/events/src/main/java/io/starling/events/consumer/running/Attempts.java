@@ -80,6 +80,7 @@ final class Attempts {
   private long widenAt;
 
   private @Nullable String lastError;
+  private long lastErrorMillis;
 
   /** An event that is retried only because it cannot become a dead letter, and why. */
   private @Nullable Delivery stuck;
@@ -233,7 +234,7 @@ final class Attempts {
 
   private void pause(Delivery delivery, Failure failure) {
     window.refused(delivery);
-    lastError = describe(delivery, failure);
+    setLastError(describe(delivery, failure));
     if (holdUntil < host.now() + BUSY_MILLIS) {
       surroundings.pauseForWorker(definition);
     }
@@ -249,7 +250,7 @@ final class Attempts {
       return;
     }
     traffic.failed();
-    lastError = describe(delivery, failure);
+    setLastError(describe(delivery, failure));
     Ruling ruling =
         rules.judge(
             delivery.retry().tally(),
@@ -321,14 +322,19 @@ final class Attempts {
   /** Retries an event whose dead letter cannot be stored. */
   private void keep(
       Delivery delivery, Failure failure, Ruling ruling, String error, String reason) {
-    lastError =
+    setLastError(
         error
             + ": "
             + reason
             + ", so the event is retried; it had failed with "
-            + describe(delivery, failure);
+            + describe(delivery, failure));
     setStuck(delivery, "a dead letter cannot be stored: " + reason);
     retry(delivery, ruling);
+  }
+
+  private void setLastError(String error) {
+    lastError = error;
+    lastErrorMillis = System.currentTimeMillis();
   }
 
   private void setStuck(@Nullable Delivery delivery, @Nullable String reason) {
@@ -343,6 +349,10 @@ final class Attempts {
   /** Returns the error of this dispatch's last failed attempt; null if none has failed. */
   @Nullable String lastError() {
     return lastError;
+  }
+
+  long lastErrorMillis() {
+    return lastErrorMillis;
   }
 
   /** Returns why an event cannot become a dead letter; null if there is no such event. */

@@ -399,6 +399,7 @@ final class Dispatch implements Feed.Host, Attempts.Host {
         state.carriedExpired(),
         state.waits() == null ? obstacle() : state.waits(),
         error == null ? state.lastError() : error,
+        error == null ? state.lastErrorMillis() : attempts.lastErrorMillis(),
         attempts.activity());
   }
 
