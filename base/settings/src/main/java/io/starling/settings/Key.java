@@ -4,6 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.function.Predicate;
 
 /**
  * One key of the configuration or of a document: its meaning, its default and its bounds, at the
@@ -66,6 +67,9 @@ public @interface Key {
    * each {@link SectionProvider}, or from a {@link #source}.
    */
   boolean inline() default false;
+
+  /** Selects the constants that are keys of a document's inline map. Implement it as an enum. */
+  Class<? extends Predicate<Object>>[] among() default {};
 
   /** The source of an inline map's keys, if they are strings. */
   Class<? extends KeySource> source() default KeySource.class;

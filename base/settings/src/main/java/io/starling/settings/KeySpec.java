@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +114,9 @@ public record KeySpec(
     Type keys = arguments[0];
     if (isOptional()) { // A document overrides some of the settings, and reads them itself.
       Map<Object, KeySpec> specs = ofConstants((Class<?>) keys);
+      for (Class<? extends Predicate<Object>> among : key.among()) {
+        specs.keySet().removeIf(among.getEnumConstants()[0].negate());
+      }
       specs.replaceAll(
           (_, it) -> new KeySpec(it.name.replace('-', '_'), leaf(), it.key, null, false, document));
       return specs;
