@@ -265,6 +265,11 @@ public final class LocalClient {
     }
 
     @Override
+    public boolean isInsideNode() {
+      return true;
+    }
+
+    @Override
     public void pauseReading() {
       paused = true;
     }

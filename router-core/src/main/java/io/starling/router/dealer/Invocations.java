@@ -67,7 +67,7 @@ final class Invocations {
     if (!callee.active || !peer.isOpen()) {
       return Rejection.GONE;
     }
-    if (callee.isBusy() || rules.isBusy(callee.participant.invocationCount())) {
+    if (callee.isBusy() || rules.isBusy(peer, callee.participant.invocationCount())) {
       return Rejection.BUSY;
     }
     if (peer.link().isAbove(rules.limits().outboundSoft())) {

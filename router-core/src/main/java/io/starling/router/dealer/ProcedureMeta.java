@@ -294,14 +294,15 @@ final class ProcedureMeta {
       throw Refusal.invalidArgument(Descriptions.OPTION + ": expected a dict");
     }
     long size = ValueSize.of(description);
-    if (size > rules.descriptionMax()) {
+    long max = callee.limit(Quota.DESCRIPTION_SIZE);
+    if (max > 0 && size > max) {
       callee.loop().counters().add(Quota.DESCRIPTION_SIZE);
       throw new Refusal(
           WampUris.PAYLOAD_SIZE_EXCEEDED,
           "the description needs "
               + size
               + " bytes, but limits.description-size allows only "
-              + rules.descriptionMax());
+              + max);
     }
   }
 

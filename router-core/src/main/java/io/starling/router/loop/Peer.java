@@ -319,6 +319,11 @@ public abstract class Peer implements Account {
   /** Ends the session with GOODBYE, if it has a client; on the home loop. */
   public void kill(Uri reason, @Nullable String message) {}
 
+  /** Returns one of this session's limits, or 0 if it has none; on the home loop. */
+  public long limit(Quota quota) {
+    return 0;
+  }
+
   /**
    * Counts one more of something that this session is about to have, if it has limits; on the home
    * loop.

@@ -49,6 +49,14 @@ public interface Link {
   }
 
   /**
+   * Returns whether the client is a part of the node, such as the gateway. Its session is not
+   * closed for a flood: that would fail the accepted requests, and stop none of the others.
+   */
+  default boolean isInsideNode() {
+    return false;
+  }
+
+  /**
    * Returns what an adapter keeps until its client has logged in, such as an MQTT will, or null.
    */
   default @Nullable Object keptForLogin() {

@@ -100,6 +100,15 @@ public record Quotas(
         overRate == null ? others.overRate : overRate);
   }
 
+  /** Returns the limits that either one sets. Where both do, the more generous value wins. */
+  public Quotas mostGenerous(Quotas others) {
+    Map<Quota, Long> all = new EnumMap<>(Quota.class);
+    all.putAll(limits);
+    others.limits.forEach(
+        (quota, limit) -> all.merge(quota, limit, (a, b) -> a == 0 || b == 0 ? 0 : Math.max(a, b)));
+    return of(all);
+  }
+
   /** Returns these quotas with another answer to messages above a rate. */
   public Quotas with(OverRate other) {
     return new Quotas(limits, rateBurst, floodFactor, other);

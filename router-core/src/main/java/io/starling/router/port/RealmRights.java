@@ -86,6 +86,14 @@ public interface RealmRights {
     return rights.roles().contains(group);
   }
 
+  /**
+   * Returns the limits that sessions get from their groups, which override the realm's. When they
+   * change, {@link io.starling.router.Router#rightsChanged} is called.
+   */
+  default Quotas groupLimits(Principal.Rights rights) {
+    return Quotas.NONE;
+  }
+
   /** Returns whether sessions are those of administrators, which only administrators may end. */
   default boolean isAdministrator(Principal.Rights rights) {
     return false;

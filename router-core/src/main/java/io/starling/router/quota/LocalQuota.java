@@ -2,10 +2,11 @@ package io.starling.router.quota;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
-import io.starling.router.port.LimitExceeded;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.Resource;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,12 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalQuota {
 
+  /** Sessions keep their own terms, so the cache can be emptied at this size. */
+  private static final int GROUP_TERMS_MAX = 64;
+
   final Loop loop;
   final RealmQuota realm;
   final Parties addresses;
   final LeasedBucket messages;
   final LeasedBucket bytes;
   private final LeasedCalls calls;
+  private final Map<Quotas, Terms> groupTerms = new HashMap<>(0);
   private Terms terms;
 
   /**
@@ -49,10 +54,11 @@ public final class LocalQuota {
    * @return whether it says something else
    */
   public boolean setQuotas(Quotas quotas) {
-    if (terms.says(quotas.over(loop.limits().quotas()))) {
+    if (terms.quotas().equals(quotas.over(loop.limits().quotas()))) {
       return false;
     }
     terms = terms(quotas);
+    groupTerms.clear();
     calls.giveBack();
     return true;
   }
@@ -61,25 +67,36 @@ public final class LocalQuota {
     return terms;
   }
 
-  /** Returns whether sessions need no {@link SessionQuota}. */
+  /** Returns the realm's terms, overridden by the limits of a session's groups. */
+  Terms termsWith(Quotas ofGroups) {
+    if (ofGroups.equals(Quotas.NONE)) {
+      return terms;
+    }
+    if (groupTerms.size() == GROUP_TERMS_MAX) {
+      groupTerms.clear();
+    }
+    return groupTerms.computeIfAbsent(
+        ofGroups, _ -> new Terms(ofGroups.over(terms.quotas()), realm.loops));
+  }
+
+  /** Returns whether sessions without group limits need no {@link SessionQuota}. */
   public boolean isFree() {
     return terms.isFree();
   }
 
-  /** Returns why a session that has so many of something may not have one more, or null. */
-  public @Nullable LimitExceeded excess(Resource resource, int has) {
-    Quota quota = resource.perSession();
-    long max = quota == null ? 0 : terms.max(quota);
-    return quota == null || max == 0 || has < max ? null : new LimitExceeded(quota, max, 0);
+  /** Returns a limit of sessions without group limits, or 0 if there is none. */
+  public long limit(Quota quota) {
+    return terms.max(quota);
   }
 
   /**
    * Begins to measure what a session takes.
    *
    * @param address where its client is, or null when that is not known
+   * @param ofGroups the limits of its groups
    */
-  public SessionQuota open(Peer peer, @Nullable String address) {
-    return new SessionQuota(this, peer, address);
+  public SessionQuota open(Peer peer, @Nullable String address, Quotas ofGroups) {
+    return new SessionQuota(this, peer, address, ofGroups);
   }
 
   boolean enterRealm(Resource resource, long max) {

@@ -8,6 +8,10 @@ package io.starling.router.quota;
 public final class RealmQuota {
 
   final Parties users = new Parties();
+
+  /** The addresses of anonymous clients with group limits. Each one counts as a user. */
+  final Parties anonymous = new Parties();
+
   final SharedBucket messages;
   final SharedBucket bytes;
   final Counts counts = new Counts();

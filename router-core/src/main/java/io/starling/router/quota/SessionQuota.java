@@ -1,18 +1,21 @@
 package io.starling.router.quota;
 
+import io.netty.util.NetUtil;
 import io.starling.router.loop.Peer;
 import io.starling.router.loop.Timer;
 import io.starling.router.port.Counter;
 import io.starling.router.port.LimitExceeded;
 import io.starling.router.port.Quota;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.Resource;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one session takes of what itself, its user, its realm and its address may. A realm without
- * such limits has none of these.
+ * What one session takes of what itself, its user, its realm and its address may. A session has
+ * none if neither its realm nor its groups have such limits.
  *
  * <p>The narrowest limit is asked first. What it has given is not taken back when a wider one
  * refuses, so that nobody uses up a realm's share with messages that are refused anyway.
@@ -22,8 +25,13 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("EnumOrdinal") // Places of an array that is never stored.
 public final class SessionQuota extends Timer {
 
+  /** One host can have all addresses of an IPv6 /64 network. */
+  private static final int NETWORK_BYTES = 8;
+
   private final LocalQuota realm;
   private final Peer peer;
+  private final Quotas ofGroups;
+  private final Parties users;
   private final Party user;
   private final @Nullable Party address;
 
@@ -38,6 +46,10 @@ public final class SessionQuota extends Timer {
   private final OwnBucket refusedMessages;
   private final OwnBucket refusedBytes;
   private final int[] held = new int[Resource.values().length];
+
+  /** The terms of the realm from which {@link #terms} follow. */
+  private Terms realmTerms;
+
   private Terms terms;
   private Meter[] meters = {};
   private Meter[] floods = {};
@@ -48,20 +60,43 @@ public final class SessionQuota extends Timer {
    */
   private boolean countsCalls;
 
-  SessionQuota(LocalQuota realm, Peer peer, @Nullable String address) {
+  SessionQuota(LocalQuota realm, Peer peer, @Nullable String address, Quotas ofGroups) {
     long now = realm.loop.now();
     this.realm = realm;
     this.peer = peer;
-    this.user = realm.realm.users.enter(peer.principal().authid(), now);
+    this.ofGroups = ofGroups;
+    boolean isAnonymous = peer.principal().authmethod().equals("anonymous");
+    String network =
+        address != null && isAnonymous && !ofGroups.equals(Quotas.NONE) ? network(address) : null;
+    this.users = network == null ? realm.realm.users : realm.realm.anonymous;
+    this.user = users.enter(network == null ? peer.principal().authid() : network, now);
     this.address = address == null ? null : realm.addresses.enter(address, now);
     this.messages = new OwnBucket(now);
     this.bytes = new OwnBucket(now);
     this.refusedMessages = new OwnBucket(now);
     this.refusedBytes = new OwnBucket(now);
-    this.terms = realm.terms();
+    this.realmTerms = realm.terms();
+    this.terms = realm.termsWith(ofGroups);
     this.addressCounts =
         this.address == null || !terms.countsAddresses() ? null : this.address.counts;
     takeUp(terms);
+  }
+
+  private static String network(String address) {
+    byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
+    return bytes == null || bytes.length <= NETWORK_BYTES
+        ? address
+        : HexFormat.of().formatHex(bytes, 0, NETWORK_BYTES);
+  }
+
+  /** Returns the limits of the session's groups, with which it was opened. */
+  public Quotas ofGroups() {
+    return ofGroups;
+  }
+
+  /** Returns a limit, or 0 if there is none. */
+  public long limit(Quota quota) {
+    return terms().max(quota);
   }
 
   // ------------------------------------------------------------------------------- messages
@@ -74,10 +109,11 @@ public final class SessionQuota extends Timer {
   /** Returns the terms that hold now: an object of their own for as long as they stay. */
   private Terms terms() {
     Terms present = realm.terms();
-    if (!terms.equals(present)) {
-      takeUp(present);
+    if (!realmTerms.equals(present)) {
+      realmTerms = present;
+      takeUp(realm.termsWith(ofGroups));
     }
-    return present;
+    return terms;
   }
 
   private void takeUp(Terms present) {
@@ -303,7 +339,7 @@ public final class SessionQuota extends Timer {
     for (Resource resource : Resource.values()) {
       leave(resource, held[resource.ordinal()]);
     }
-    leave(realm.realm.users, user);
+    leave(users, user);
     if (address != null) {
       leave(realm.addresses, address);
     }

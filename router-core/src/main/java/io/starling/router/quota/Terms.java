@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The limits of a realm, made ready to be asked for each message. Immutable. */
+/** The limits of a realm or its groups, made ready to be asked for each message. Immutable. */
 @SuppressWarnings("EnumOrdinal") // An array is asked faster than a map, for each message.
 final class Terms {
 
@@ -77,8 +77,8 @@ final class Terms {
     return limits[quota.ordinal()];
   }
 
-  boolean says(Quotas others) {
-    return quotas.equals(others);
+  Quotas quotas() {
+    return quotas;
   }
 
   /** Returns whether there is nothing but limits of what single sessions have. */

@@ -10,7 +10,6 @@ import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.Quota;
-import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RealmSettings.Disclosure;
 import io.starling.router.port.TaskUris;
@@ -47,8 +46,6 @@ public final class Rules {
   private final Loop loop;
   private final Permissions permissions;
   private RealmSettings settings;
-  private long invocationsMax;
-  private long descriptionMax;
   private boolean disclosesByDefault;
   private boolean hasBondyOptions;
   private @Nullable DynamicPermissions dynamic;
@@ -69,9 +66,6 @@ public final class Rules {
   /** Sets other settings, which count from now on. */
   public void setSettings(RealmSettings settings) {
     this.settings = settings;
-    Quotas quotas = settings.quotas().over(limits().quotas());
-    this.invocationsMax = quotas.of(Quota.PENDING_INVOCATIONS);
-    this.descriptionMax = quotas.of(Quota.DESCRIPTION_SIZE);
     this.disclosesByDefault = settings.compatibility().disclosesByDefault() && !forbidsDisclosure();
     this.hasBondyOptions = settings.compatibility().hasBondyOptions();
   }
@@ -79,17 +73,13 @@ public final class Rules {
   /**
    * Returns whether a session that works on so many invocations may get no more; this is counted.
    */
-  public boolean isBusy(int invocations) {
+  public boolean isBusy(Peer callee, int invocations) {
+    long invocationsMax = callee.limit(Quota.PENDING_INVOCATIONS);
     boolean isBusy = invocationsMax > 0 && invocations >= invocationsMax;
     if (isBusy) {
       loop.counters().add(Quota.PENDING_INVOCATIONS);
     }
     return isBusy;
-  }
-
-  /** Returns how much memory the description of a procedure may take. */
-  public long descriptionMax() {
-    return descriptionMax;
   }
 
   /** Says who decides on what the rights of the realm leave open, or null for nobody. */

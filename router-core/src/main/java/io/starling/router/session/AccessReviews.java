@@ -151,6 +151,7 @@ final class AccessReviews extends Timer {
     if (session.updateAuthrole()) { // A reauthorization can overtake the sweep after a demotion.
       realm.changed(session);
     }
+    session.quotasChanged();
     Predicate<AccessRequest> isRevoked =
         held ->
             (round == null || round.includes(held))

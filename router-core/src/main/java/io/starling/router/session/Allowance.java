@@ -6,6 +6,8 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.RoutingShare;
 import io.starling.router.port.LimitExceeded;
 import io.starling.router.port.Principal;
+import io.starling.router.port.Quota;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.Resource;
 import io.starling.router.quota.SessionQuota;
 import java.util.Arrays;
@@ -84,40 +86,55 @@ final class Allowance {
   }
 
   private @Nullable LimitExceeded enterQuota() {
-    if (realm.quota().isFree() || session.principal().rights().equals(Principal.Rights.RECOVERY)) {
-      return null;
-    }
-    SessionQuota begun = realm.quota().open(session, session.origin().address());
-    LimitExceeded limitExceeded = begun.enter(Resource.SESSIONS);
-    if (limitExceeded == null) {
-      quota = begun;
-    } else {
-      begun.end();
-    }
-    return limitExceeded;
+    quota = open(realm.groupLimits(session));
+    return quota == null ? null : quota.enter(Resource.SESSIONS);
   }
 
-  /** Other limits hold: what the session has is counted from now on, or not any more. */
+  private @Nullable SessionQuota open(Quotas ofGroups) {
+    return isCounted(ofGroups)
+        ? realm.quota().open(session, session.origin().address(), ofGroups)
+        : null;
+  }
+
+  private boolean isCounted(Quotas ofGroups) {
+    return !(realm.quota().isFree() && ofGroups.equals(Quotas.NONE))
+        && !session.principal().rights().equals(Principal.Rights.RECOVERY);
+  }
+
+  /** Applies the present limits of the realm and the groups to what the session has. */
   void limitsChanged(int registrations, int subscriptions, int calls) {
-    SessionQuota present = quota;
-    if (present != null && realm.quota().isFree()) {
-      present.end();
-      quota = null;
-    } else if (present != null) {
-      present.refresh();
-    } else if (!realm.quota().isFree()) {
-      SessionQuota begun = realm.quota().open(session, session.origin().address());
-      begun.adopt(Resource.SESSIONS, 1);
-      begun.adopt(Resource.REGISTRATIONS, registrations);
-      begun.adopt(Resource.SUBSCRIPTIONS, subscriptions);
-      begun.adopt(Resource.CALLS, calls);
-      quota = begun;
+    Quotas ofGroups = realm.groupLimits(session);
+    if (quota != null && quota.ofGroups().equals(ofGroups) && isCounted(ofGroups)) {
+      quota.refresh();
+      return;
     }
+    if (quota != null) {
+      quota.end();
+    }
+    quota = open(ofGroups);
+    if (quota != null) {
+      quota.adopt(Resource.SESSIONS, 1);
+      quota.adopt(Resource.REGISTRATIONS, registrations);
+      quota.adopt(Resource.SUBSCRIPTIONS, subscriptions);
+      quota.adopt(Resource.CALLS, calls);
+    }
+  }
+
+  /** See {@link Session#limit}. */
+  long limit(Quota which) {
+    return quota == null ? realm.quota().limit(which) : quota.limit(which);
+  }
+
+  /** Returns why a session that has so many of something may not have one more, or null. */
+  private @Nullable LimitExceeded excess(Resource resource, int has) {
+    Quota which = resource.perSession();
+    long max = which == null ? 0 : limit(which);
+    return which == null || max == 0 || has < max ? null : new LimitExceeded(which, max, 0);
   }
 
   /** See {@link Session#enter}. */
   @Nullable LimitExceeded enter(Resource resource, int has, int uriLength) {
-    LimitExceeded limitExceeded = realm.quota().excess(resource, has);
+    LimitExceeded limitExceeded = excess(resource, has);
     if (limitExceeded == null && !takeMemory(resource, resource.memory(uriLength))) {
       return session.memoryExceeded();
     }
@@ -228,7 +245,7 @@ final class Allowance {
   }
 
   private boolean endsForFlood(SessionQuota present, long payload) {
-    LimitExceeded flood = present.flood(payload);
+    LimitExceeded flood = session.link().isInsideNode() ? null : present.flood(payload);
     if (flood != null) {
       session.connection().flood(flood);
     }

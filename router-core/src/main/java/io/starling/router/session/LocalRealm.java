@@ -20,6 +20,7 @@ import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Ports;
 import io.starling.router.port.Principal;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmRights;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.Services;
@@ -334,6 +335,10 @@ public final class LocalRealm {
   /** Returns the limits. */
   LocalQuota quota() {
     return quota;
+  }
+
+  Quotas groupLimits(Session session) {
+    return rights.groupLimits(session.principal().rights());
   }
 
   RealmRoutingShare routingShare() {

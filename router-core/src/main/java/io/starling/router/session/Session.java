@@ -16,6 +16,7 @@ import io.starling.router.port.LimitExceeded;
 import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
+import io.starling.router.port.Quota;
 import io.starling.router.port.Resource;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.Services;
@@ -163,6 +164,7 @@ public final class Session extends Peer {
     String clientId = before.rights().clientId();
     setPrincipal(clientId == null ? accept.principal() : accept.principal().withClientId(clientId));
     updateAuthrole();
+    quotasChanged();
     realm.changed(this);
     expireAt(accept.expires());
     connection.phase().expiryChanged();
@@ -345,6 +347,11 @@ public final class Session extends Peer {
     allowance.limitsChanged(
         participant.registrationCount(), subscriber.count(), participant.callCount());
     return 1;
+  }
+
+  @Override
+  public long limit(Quota quota) {
+    return allowance.limit(quota);
   }
 
   @Override

@@ -48,6 +48,75 @@ class QuotaScenarioTest extends ScenarioTest {
         .sum();
   }
 
+  // ----------------------------------------------------------------------------------- groups
+
+  private void groupChangesTo(String role, Quotas quotas) {
+    scenario().authorizer().limit(role, quotas);
+    scenario().cluster().forEachRouter(router -> router.rightsChanged(REALM));
+    scenario().cluster().run();
+  }
+
+  @PerNode("limits of a realm")
+  void aGroupOverridesTheLimitsOfItsMembersButNotThoseOfTheRealm() {
+    realmHas(quotas(Quota.MESSAGE_RATE_PER_SESSION, 1, Quota.MESSAGE_RATE_PER_REALM, 3));
+    groupChangesTo("service", quotas(Quota.MESSAGE_RATE_PER_SESSION, 0));
+    play(
+        """
+        A joins
+        B joins as bea/service
+        A -> [32, 1, {}, 'com.x']
+        A <- [33, 1, *]
+        A -> [32, 2, {}, 'com.y']
+        A <- [8, 32, 2, {}, *, [*], {'limit': 'message_rate_per_session', ...}]
+        B -> [32, 1, {}, 'com.x']
+        B <- [33, 1, *]
+        B -> [32, 2, {}, 'com.y']
+        B <- [33, 2, *]
+        B -> [32, 3, {}, 'com.z']
+        B <- [8, 32, 3, {}, *, [*], {'limit': 'message_rate_per_realm', ...}]
+        """);
+  }
+
+  @PerNode("limits of a user")
+  void newGroupLimitsCountWhatAUserAlreadyHas() {
+    play(
+        """
+        A joins as al/user
+        B joins as al/user
+        A -> [32, 1, {}, 'com.x']
+        A <- [33, 1, *]
+        """);
+    groupChangesTo("user", quotas(Quota.SUBSCRIPTIONS_PER_USER, 1));
+    realmChangesTo(quotas(Quota.SUBSCRIPTIONS_PER_USER, 5));
+    play(
+        """
+        B -> [32, 1, {}, 'com.y']
+        B <- [8, 32, 1, {}, *, [*], {'limit': 'subscriptions_per_user', 'max': 1}]
+        """);
+    groupChangesTo("user", Quotas.NONE);
+    play(
+        """
+        B -> [32, 2, {}, 'com.y']
+        B <- [33, 2, *]
+        """);
+  }
+
+  @Test
+  void aGroupLimitsTheInvocationsOfItsCallees() {
+    groupChangesTo("worker", quotas(Quota.PENDING_INVOCATIONS, 1));
+    play(
+        """
+        A joins as al/worker
+        B joins
+        A -> [64, 1, {}, 'com.x']
+        A <- [65, 1, *]
+        B -> [48, 1, {}, 'com.x']
+        A <- [68, ...]
+        B -> [48, 2, {}, 'com.x']
+        B <- [8, 48, 2, {}, 'wamp.error.unavailable', ...]
+        """);
+  }
+
   // ---------------------------------------------------------------------------------- callees
 
   @Test

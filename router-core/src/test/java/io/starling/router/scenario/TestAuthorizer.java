@@ -3,10 +3,13 @@ package io.starling.router.scenario;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.Principal;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmRights;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,7 @@ final class TestAuthorizer implements Authorizer, RealmRights {
   private final Set<String> denied = new HashSet<>();
   private final Set<String> leftOpen = new HashSet<>();
   private @Nullable DynamicAuthorizer dynamic;
+  private final Map<String, Quotas> groupLimits = new HashMap<>();
   private long version;
   private int questions;
   private boolean open;
@@ -60,6 +64,16 @@ final class TestAuthorizer implements Authorizer, RealmRights {
   @Override
   public @Nullable DynamicAuthorizer dynamic() {
     return dynamic;
+  }
+
+  @Override
+  public Quotas groupLimits(Principal.Rights rights) {
+    return groupLimits.getOrDefault(String.join(",", rights.roles()), Quotas.NONE);
+  }
+
+  /** Sets the limits of the sessions with a role. */
+  void limit(String role, Quotas limits) {
+    groupLimits.put(role, limits);
   }
 
   /** Says who is asked about what is left open. */
