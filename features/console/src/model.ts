@@ -1150,6 +1150,7 @@ export type GraphqlView = {
 
 export type Group = {
   groups: string[]
+  limits?: { [key: string]: number | string }
   meta: { [key: string]: unknown }
   name: string
   type: string
@@ -1158,14 +1159,33 @@ export type Group = {
 
 export type GroupChanges = {
   groups?: string[] | string | null
+  limits?: GroupDocumentLimits | null
   meta?: { [key: string]: unknown } | null
   name?: string
 }
 
 export type GroupDocument = {
   groups?: string[] | string | null
+  limits?: GroupDocumentLimits | null
   meta?: { [key: string]: unknown } | null
   name: string
+}
+
+export type GroupDocumentLimits = {
+  byte_rate_per_session?: unknown
+  byte_rate_per_user?: unknown
+  description_size?: unknown
+  message_rate_per_session?: unknown
+  message_rate_per_user?: unknown
+  payload_size?: unknown
+  pending_calls?: unknown
+  pending_calls_per_user?: unknown
+  pending_invocations?: unknown
+  registrations_per_session?: unknown
+  registrations_per_user?: unknown
+  sessions_per_user?: unknown
+  subscriptions_per_session?: unknown
+  subscriptions_per_user?: unknown
 }
 
 export type History = {

@@ -125,7 +125,7 @@ public final class AdminProcedures implements Services {
     with(new RealmProcedures(context, masterRealm, this::readersIn, sections, guard).all());
     with(users.all());
     with(new OAuthProcedures(context, users).all());
-    with(new GroupProcedures(context).all());
+    with(new GroupProcedures(context, masterRealm).all());
     with(rightsProcedures().all());
     with(new SourceProcedures(context, masterRealm).all());
   }

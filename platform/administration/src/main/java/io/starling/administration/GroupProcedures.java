@@ -1,5 +1,6 @@
 package io.starling.administration;
 
+import io.starling.router.port.Quotas;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.ObjectDocuments;
@@ -14,8 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** The procedures {@code starling.group.*}. */
 final class GroupProcedures extends MemberProcedures<Group> {
 
-  GroupProcedures(AdminContext context) {
+  private final Uri masterRealm;
+
+  GroupProcedures(AdminContext context, Uri masterRealm) {
     super(context, "group", "name", Views.GROUP_SHAPE);
+    this.masterRealm = masterRealm;
   }
 
   @Override
@@ -64,7 +68,21 @@ final class GroupProcedures extends MemberProcedures<Group> {
 
   @Override
   Group withGroups(ObjectDocuments documents, Group group, Set<String> groups) {
-    return new Group(group.name(), groups, group.meta());
+    return group.withGroups(groups);
+  }
+
+  @Override
+  void authorize(AdminCall call, @Nullable Group before, @Nullable Group after) {
+    if (!call.call().realm().equals(masterRealm) && !limitsOf(before).equals(limitsOf(after))) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "only sessions of the master realm can change a group's limits, or delete a group that"
+              + " has limits");
+    }
+  }
+
+  private static Quotas limitsOf(@Nullable Group group) {
+    return group == null ? Quotas.NONE : group.limits();
   }
 
   @Override

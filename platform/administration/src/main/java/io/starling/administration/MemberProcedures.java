@@ -71,6 +71,9 @@ abstract class MemberProcedures<T> {
 
   abstract void remove(SecurityDirectory draft, Uri realm, String name);
 
+  /** Throws if the caller may not make a change. Null stands for one that does not exist. */
+  void authorize(AdminCall call, @Nullable T before, @Nullable T after) {}
+
   /** Returns which of them a list has: with the keyword {@code group} those that name it. */
   final Predicate<T> listed(AdminCall call) {
     String group = call.textKeyword("group");
@@ -158,6 +161,7 @@ abstract class MemberProcedures<T> {
   final Object add(AdminCall call, Map<String, @Nullable Object> document) {
     Realm realm = call.realm();
     T member = read(context.documents(call, realm), document);
+    authorize(call, null, member);
     context
         .changes()
         .run(
@@ -193,7 +197,9 @@ abstract class MemberProcedures<T> {
             .call(
                 draft -> {
                   Realm in = call.realm(draft);
-                  T changed = change.apply(in, named(in, call));
+                  T before = named(in, call);
+                  T changed = change.apply(in, before);
+                  authorize(call, before, changed);
                   put(draft, in.uri(), changed);
                   return changed;
                 }));
@@ -205,7 +211,9 @@ abstract class MemberProcedures<T> {
         .run(
             draft -> {
               Realm in = call.realm(draft);
-              remove(draft, in.uri(), nameOf(named(in, call)));
+              T member = named(in, call);
+              authorize(call, member, null);
+              remove(draft, in.uri(), nameOf(member));
             });
     return null;
   }

@@ -29,7 +29,12 @@ final class Views {
   private static final String HISTORIES = "event_history";
 
   static final String GROUP_SHAPE =
-      "Group {type: string, version: string, name: string, groups: string[], meta: {*: any}}";
+      """
+      Group {
+        type: string, version: string, name: string, groups: string[], meta: {*: any},
+        limits?: {*: integer | string}
+      }
+      """;
 
   static final String USER_SHAPE =
       """
@@ -146,6 +151,9 @@ final class Views {
     view.put("name", group.name());
     view.put("groups", group.groups().stream().sorted().toList());
     view.put("meta", group.meta());
+    if (!group.limits().limits().isEmpty()) {
+      view.put("limits", ObjectForms.limits(group.limits()));
+    }
     return view;
   }
 

@@ -65,6 +65,13 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
         : List.of();
   }
 
+  /** Returns a user's rights. An external user has the first of the assumed sets of groups. */
+  Rights rightsOf(String name, List<Set<String>> groups) {
+    return groups.isEmpty() && knows(name)
+        ? RightsProcedures.rights(realm, name)
+        : Rights.vouched(name, groups.isEmpty() ? Set.of() : groups.getFirst());
+  }
+
   private Check permissionOfGroups(String name, Set<String> groups, Question question) {
     String grantee = BindingDenials.chosen(groups).stream().findFirst().orElse("GROUP");
     Check check = permission(Rights.vouched(name, groups), grantee, question);

@@ -4,8 +4,10 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
+import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
+import io.starling.security.authorization.Subjects;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Permission;
 import io.starling.wamp.uri.Uri;
@@ -90,8 +92,9 @@ record WhyProcedures(
   private WhyReport checkSender(AdminCall call, String sender, String permission, Uri uri) {
     WhyReport report = new WhyReport();
     WhyAccess access = access(call.realm());
-    access.checkSender(sender, access.externals().groupsFor(call, sender), permission, uri, report);
-    String limits = limits(call.realm());
+    List<Set<String>> groups = access.externals().groupsFor(call, sender);
+    access.checkSender(sender, groups, permission, uri, report);
+    String limits = limits(call.realm(), access.rightsOf(sender, groups));
     if (!limits.isEmpty()) {
       report.note(Check.passes("limits", "the sender must stay within " + limits));
     }
@@ -99,8 +102,11 @@ record WhyProcedures(
   }
 
   /** Lists the limits whose effect depends on the message, and on the messages before it. */
-  private String limits(Realm realm) {
-    Quotas quotas = realm.effectiveRouting().quotas().over(nodeQuotas);
+  private String limits(Realm realm, Rights sender) {
+    Quotas quotas =
+        Subjects.groupLimits(realm, sender)
+            .over(realm.effectiveRouting().quotas())
+            .over(nodeQuotas);
     return Stream.of(Quota.values())
         .filter(quota -> quota.unit().isRate() || quota == Quota.PAYLOAD_SIZE)
         .filter(quota -> quotas.of(quota) > 0)

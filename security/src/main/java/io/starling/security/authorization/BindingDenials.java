@@ -51,7 +51,7 @@ public final class BindingDenials {
   }
 
   /** Returns the user's own groups, both chosen and declined. */
-  private static Collection<String> held(Realm realm, Rights rights) {
+  static Collection<String> held(Realm realm, Rights rights) {
     if (rights.isVouched()) {
       return rights.roles().stream()
           .map(role -> role.startsWith(DECLINED) ? role.substring(DECLINED.length()) : role)

@@ -5,6 +5,7 @@ import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.GrantRule;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.Privilege;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmRights;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.Rules;
@@ -51,6 +52,7 @@ final class DirectoryRights implements RealmRights {
       long version,
       @Nullable Realm realm,
       boolean open,
+      boolean hasGroupLimits,
       Rules rules,
       Compiled policy,
       Compiled named,
@@ -164,6 +166,15 @@ final class DirectoryRights implements RealmRights {
   }
 
   @Override
+  public Quotas groupLimits(Rights rights) {
+    Present now = present();
+    Realm found = now.realm();
+    return found != null && now.hasGroupLimits()
+        ? Subjects.groupLimits(found, rights)
+        : Quotas.NONE;
+  }
+
+  @Override
   public boolean isAdministrator(Rights rights) {
     Present now = present();
     Policy.Subject subject = subject(now, now.named(), rights);
@@ -269,6 +280,7 @@ final class DirectoryRights implements RealmRights {
         current,
         found,
         open,
+        rules.groups().values().stream().anyMatch(group -> !group.limits().equals(Quotas.NONE)),
         rules,
         Compiled.of(policy),
         Compiled.of(named),

@@ -6,16 +6,21 @@ import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.PresenceUris;
 import io.starling.router.port.Principal.Rights;
+import io.starling.router.port.Quotas;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.Rules;
+import io.starling.security.model.Group;
 import io.starling.security.model.Permission;
 import io.starling.security.model.Placeholders;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +90,20 @@ public final class Subjects {
   public static @Nullable DynamicAuthorizer authorizer(Realm realm, Rights rights) {
     Policy.Subject subject = of(realm, rights);
     return realm.authorizerOf(subject == null ? Set.of() : subject.roles());
+  }
+
+  /** Returns the most generous limits of all of a user's groups, whichever roles a session has. */
+  public static Quotas groupLimits(Realm realm, Rights rights) {
+    Map<String, Group> groups = realm.effectiveRules().groups();
+    Collection<String> own =
+        rights.shared().equals(Rights.ANONYMOUS)
+            ? rights.roles()
+            : BindingDenials.held(realm, rights);
+    return Group.withParents(own, groups::get).stream()
+        .map(groups::get)
+        .filter(Objects::nonNull)
+        .map(Group::limits)
+        .reduce(Quotas.NONE, Quotas::mostGenerous);
   }
 
   /** Returns the roles of a user, or of a group, with those that follow from them. */

@@ -29,7 +29,8 @@ record Cascade(
     }
     Set<String> groups = new HashSet<>();
     for (Role role : roles) {
-      if (role instanceof Role.OfGroup(String name)) {
+      // A source's role `anonymous` does not depend on the group of that name.
+      if (role instanceof Role.OfGroup(String name) && !name.equals(Group.ANONYMOUS)) {
         groups.add(name);
       }
     }
@@ -97,7 +98,7 @@ record Cascade(
     }
     for (Group part : parts) {
       if (!update.groups().containsKey(part.name())) {
-        update.put(new Group(part.name(), left(part.groups()), part.meta()));
+        update.put(part.withGroups(left(part.groups())));
       }
     }
   }

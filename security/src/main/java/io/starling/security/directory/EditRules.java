@@ -187,6 +187,9 @@ record EditRules(Function<Uri, @Nullable Realm> realms) {
       for (String parent : group.groups()) {
         boolean inherited = prototype != null && prototype.rules().groups().containsKey(parent);
         require(
+            !group.name().equals(Group.ANONYMOUS), "the group anonymous cannot join other groups");
+        require(!parent.equals(Group.ANONYMOUS), "the group anonymous cannot have members");
+        require(
             groups.containsKey(parent)
                 || inherited
                 || (last != null && last.groups().contains(parent))

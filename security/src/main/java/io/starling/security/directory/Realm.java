@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #definition}, {@link #user}, {@link #rules} and {@link #sources} are what was said of
  * the realm itself. The methods whose names begin with {@code effective}, and {@link
  * #allowsConnections} and {@link #isSecurityEnabled}, have the prototype's in it, by these rules: a
- * setting that is not made is the prototype's; a group hides the prototype's of the same name;
- * grants of both count; of the prototype's sources those for everybody and for anonymous clients
- * count too. Users are not inherited.
+ * setting that is not made is the prototype's; a group hides the prototype's of the same name,
+ * except for its limits; grants of both count; of the prototype's sources those for everybody and
+ * for anonymous clients count too. Users are not inherited.
  *
  * <p>Threads: read by all, without locks; each answer is of its own moment. Written by {@link
  * SecurityDirectory} only.
@@ -302,8 +302,11 @@ public final class Realm {
     return prototype == null ? own : setting.apply(prototype.definition);
   }
 
-  /** Returns the group of a name, or null. */
+  /** Returns the group of a name, or null if there is none that can have members. */
   public @Nullable Group effectiveGroup(String name) {
+    if (name.equals(Group.ANONYMOUS)) {
+      return null;
+    }
     Group own = rules.groups().get(name);
     Realm prototype = own == null ? prototype() : null;
     return prototype == null ? own : prototype.rules.groups().get(name);
@@ -337,7 +340,7 @@ public final class Realm {
       this.own = own;
       this.inherited = inherited;
       Map<String, Group> groups = new LinkedHashMap<>(inherited.groups());
-      groups.putAll(own.groups());
+      own.groups().forEach((name, group) -> groups.merge(name, group, Group::hiddenBy));
       List<Grant> grants = new ArrayList<>(inherited.grants());
       grants.addAll(own.grants());
       this.rules = new Rules(groups, grants.stream().distinct().toList());

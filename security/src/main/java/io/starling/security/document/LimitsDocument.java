@@ -14,11 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The section {@code limits} of a realm document. Bytes are a number or a text like {@code 64KiB},
- * the burst is a text like {@code 500ms}.
+ * The section {@code limits} of a realm or a group. Bytes are a number or a text like {@code
+ * 64KiB}, the burst is a text like {@code 500ms}.
  */
 final class LimitsDocument {
 
@@ -37,24 +38,48 @@ final class LimitsDocument {
       @Key(unset = "the node's", doc = "What happens to messages above a rate.")
           @Nullable OverRate onRateLimit) {}
 
+  @DocumentKeys(unknown = Unknown.MISTAKE)
+  record GroupLimits(
+      @Key(inline = true, among = OfGroups.class, unset = "the realm's")
+          Map<Quota, Location> quotas) {}
+
+  /** A group limits only sessions and users. */
+  enum OfGroups implements Predicate<Object> {
+    ONLY;
+
+    @Override
+    public boolean test(Object constant) {
+      return constant instanceof Quota quota
+          && (quota.scope() == Quota.Scope.SESSION || quota.scope() == Quota.Scope.USER);
+    }
+  }
+
   private LimitsDocument() {}
 
   static Quotas read(Location section) {
     Keys keys = section.orEmpty().bind(Keys.class);
-    Map<Quota, Long> limits = new EnumMap<>(Quota.class);
-    keys.quotas()
-        .forEach(
-            (quota, at) -> {
-              if (quota.isOfRealms()) {
-                limits.compute(quota, (_, _) -> at.attempt(() -> limit(quota, at)));
-              } else {
-                at.report(Severity.WARNING, "is a node limit, so it cannot be set for one realm");
-              }
-            });
-    return new Quotas(limits, keys.rateBurst(), keys.floodFactor(), keys.onRateLimit());
+    return new Quotas(
+        limits(keys.quotas()), keys.rateBurst(), keys.floodFactor(), keys.onRateLimit());
   }
 
-  /** Unlike a node, a realm can switch any limit off. */
+  static Quotas readOfGroup(Location section) {
+    return Quotas.of(limits(section.orEmpty().bind(GroupLimits.class).quotas()));
+  }
+
+  private static Map<Quota, Long> limits(Map<Quota, Location> written) {
+    Map<Quota, Long> limits = new EnumMap<>(Quota.class);
+    written.forEach(
+        (quota, at) -> {
+          if (quota.isOfRealms()) {
+            limits.compute(quota, (_, _) -> at.attempt(() -> limit(quota, at)));
+          } else {
+            at.report(Severity.WARNING, "is a node limit, so it cannot be set for one realm");
+          }
+        });
+    return limits;
+  }
+
+  /** Unlike a node, a realm or a group can switch any limit off. */
   private static long limit(Quota quota, Location at) {
     long limit = (Long) quota.spec().read(long.class, Objects.requireNonNull(at.value()));
     if (limit != 0 && (limit < quota.min() || limit > quota.max())) {

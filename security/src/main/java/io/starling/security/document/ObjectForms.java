@@ -154,6 +154,7 @@ public final class ObjectForms {
     Map<String, Object> form = new LinkedHashMap<>();
     form.put("name", group.name());
     putUnless(form, "groups", sorted(group.groups()), List.of());
+    putUnless(form, "limits", limits(group.limits()), Map.of());
     putUnless(form, "meta", group.meta(), Map.of());
     return form;
   }

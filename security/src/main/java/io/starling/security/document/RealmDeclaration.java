@@ -170,6 +170,11 @@ public record RealmDeclaration(
   record GroupKeys(
       @Key(min = "1", doc = "Unique in the realm.") String name,
       @Key(fallback = "[]", doc = "The groups that it belongs to.") List<String> groups,
+      @Key(
+              fallback = "{}",
+              as = LimitsDocument.GroupLimits.class,
+              doc = "[Limits](limits.md#limits-for-groups) for its members.")
+          Map<String, Object> limits,
       @Key(fallback = "{}", doc = "Your own data.") Map<String, Object> meta) {}
 
   record SourceKeys(

@@ -3,6 +3,7 @@ package io.starling.security.document;
 import static io.starling.security.document.RealmDocuments.uri;
 import static io.starling.security.document.RealmDocuments.warnIfEmpty;
 
+import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.IneffectiveLogins;
@@ -82,8 +83,12 @@ final class RealmReading implements Dependency {
 
   static @Nullable Group group(Location group) {
     GroupKeys keys = group.bind(GroupKeys.class);
-    String name = UserDocument.name(keys.name(), group, "name");
-    return name.isEmpty() ? null : new Group(name, new HashSet<>(keys.groups()), keys.meta());
+    boolean isAnonymous = keys.name().equals(Group.ANONYMOUS);
+    String name = isAnonymous ? keys.name() : UserDocument.name(keys.name(), group, "name");
+    Quotas limits = LimitsDocument.readOfGroup(group.child("limits"));
+    return name.isEmpty()
+        ? null
+        : new Group(name, new HashSet<>(keys.groups()), keys.meta(), limits);
   }
 
   static @Nullable RealmDefinition definition(
@@ -181,6 +186,7 @@ final class RealmReading implements Dependency {
     if (prototype != null) {
       allGroups.addAll(prototype.groups());
     }
+    allGroups.remove(Group.ANONYMOUS);
     Names among = new Names("group", allGroups::contains, allGroups::stream, unresolved);
     checkGroups(among);
     AuthorizationDocument.checkRoles(section, allGroups);
@@ -272,7 +278,7 @@ final class RealmReading implements Dependency {
     for (Location group : sections) {
       GroupKeys keys = group.bind(GroupKeys.class);
       Set<String> parents = new HashSet<>(group.convert("groups", keys.groups(), among::existing));
-      groups.computeIfPresent(keys.name(), (name, read) -> new Group(name, parents, read.meta()));
+      groups.computeIfPresent(keys.name(), (_, read) -> read.withGroups(parents));
     }
     for (Location group : sections) {
       String name = group.bind(GroupKeys.class).name();

@@ -507,6 +507,7 @@ final class Declarations {
   static void remove(SecurityDirectory draft, Uri uri, Collection<Key> gone) {
     draft.removeUsers(uri, idsOf(gone, EntryForms.USER));
     draft.removeGroups(uri, idsOf(gone, EntryForms.GROUP));
+    draft.removeGroups(uri, idsOf(gone, EntryForms.ANONYMOUS_GROUP));
     Realm realm = present(draft, uri);
     List<Grant> grants =
         realm.rules().grants().stream()

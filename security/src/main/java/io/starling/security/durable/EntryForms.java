@@ -43,6 +43,11 @@ final class EntryForms {
   static final String GRANT = "grant";
   static final String SOURCE = "source";
 
+  /**
+   * The group {@code anonymous}. Nodes of protocol 11 cannot read a {@link #GROUP} of that name.
+   */
+  static final String ANONYMOUS_GROUP = "anonymous_group";
+
   /** A source for cookie logins. */
   static final String COOKIE_SOURCE = "cookie_source";
 
@@ -63,6 +68,7 @@ final class EntryForms {
           REALM,
           USER,
           GROUP,
+          ANONYMOUS_GROUP,
           GRANT,
           SOURCE,
           COOKIE_SOURCE,
@@ -197,7 +203,7 @@ final class EntryForms {
           update.put(user);
         }
       }
-      case GROUP -> update.put(StoredObjects.group(form));
+      case GROUP, ANONYMOUS_GROUP -> update.put(StoredObjects.group(form));
       case GRANT -> update.put(StoredObjects.grant(form));
       case SOURCE, COOKIE_SOURCE, LISTENER_SOURCE -> update.put(StoredObjects.source(form));
       default -> throw new IllegalArgumentException("no object of a realm: " + key);
@@ -209,7 +215,7 @@ final class EntryForms {
     Key key = before.key();
     switch (key.type()) {
       case USER -> update.removeUser(key.id());
-      case GROUP -> update.removeGroup(key.id());
+      case GROUP, ANONYMOUS_GROUP -> update.removeGroup(key.id());
       case GRANT -> update.remove(StoredObjects.grant(read(before.value())));
       case SOURCE, COOKIE_SOURCE, LISTENER_SOURCE ->
           update.remove(StoredObjects.source(read(before.value())));
@@ -246,7 +252,7 @@ final class EntryForms {
   }
 
   static Key groupKey(Uri realm, String name) {
-    return new Key(realm.text(), GROUP, name);
+    return new Key(realm.text(), name.equals(Group.ANONYMOUS) ? ANONYMOUS_GROUP : GROUP, name);
   }
 
   /** Each grant is an entry of its own, so that two nodes can add and remove without a conflict. */

@@ -36,6 +36,8 @@ public final class StoredDocuments {
           "users",
           EntryForms.GROUP,
           "groups",
+          EntryForms.ANONYMOUS_GROUP,
+          "groups",
           EntryForms.GRANT,
           "grants",
           EntryForms.SOURCE,

@@ -1,5 +1,6 @@
 package io.starling.security.model;
 
+import io.starling.router.port.Quotas;
 import io.starling.wamp.message.Copies;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -16,13 +17,32 @@ import org.jspecify.annotations.Nullable;
  * @param name unique among the groups of the realm
  * @param groups the groups that this one is a member of; without cycles
  * @param meta what people keep with it; the router does not read it
+ * @param limits the limits of its members, which override the realm's
  */
-public record Group(String name, Set<String> groups, Map<String, Object> meta) {
+public record Group(String name, Set<String> groups, Map<String, Object> meta, Quotas limits) {
+
+  /** The group that sets the limits of anonymous sessions. It has no members and no parents. */
+  public static final String ANONYMOUS = Role.ANONYMOUS.toString();
 
   /** Copies its arguments. */
   public Group {
     groups = Copies.ofSet(groups);
     meta = Copies.ofMap(meta);
+  }
+
+  /** Creates a group without limits. */
+  public Group(String name, Set<String> groups, Map<String, Object> meta) {
+    this(name, groups, meta, Quotas.NONE);
+  }
+
+  /** Returns this group with other parents. */
+  public Group withGroups(Set<String> parents) {
+    return new Group(name, parents, meta, limits);
+  }
+
+  /** Returns a realm's group with those limits of this prototype's group that it does not set. */
+  public Group hiddenBy(Group own) {
+    return new Group(own.name, own.groups, own.meta, own.limits.over(limits));
   }
 
   /** Returns some names together with their groups' parents, at any depth. */

@@ -32,8 +32,20 @@ public final class GroupCommand {
         description = "A JSON object with application-defined data.")
     private @Nullable String meta;
 
+    @Option(
+        names = "--limits",
+        paramLabel = "JSON",
+        description = "A JSON object with the limits of this group's members.")
+    private @Nullable String limits;
+
     Map<String, Object> document() {
-      return AdminOptions.given("groups", groups, "meta", meta == null ? null : Json.read(meta));
+      return AdminOptions.given(
+          "groups",
+          groups,
+          "meta",
+          meta == null ? null : Json.read(meta),
+          "limits",
+          limits == null ? null : Json.read(limits));
     }
   }
 
