@@ -279,6 +279,13 @@ public final class HttpExchange {
     connection.responses().onAbandoned(request, action);
   }
 
+  /**
+   * Sets the one watcher of the response; while the handler is being called, before it responds.
+   */
+  public void watch(ResponseWatcher watcher) {
+    connection.responses().setWatcher(watcher);
+  }
+
   /** Returns the request itself; while the handler is being called. */
   FullHttpRequest request() {
     return request;

@@ -55,6 +55,9 @@ final class ResponseWriter {
   /** Runs when the client goes before the current request has been answered. */
   private @Nullable Runnable abandoned;
 
+  /** Follows the current request's response. */
+  private @Nullable ResponseWatcher watcher;
+
   ResponseWriter(HttpConnection connection, NettyLoop loop, Channel channel) {
     this.connection = connection;
     this.loop = loop;
@@ -64,6 +67,22 @@ final class ResponseWriter {
 
   boolean isOpen() {
     return channel.isActive();
+  }
+
+  void setWatcher(ResponseWatcher watcher) {
+    this.watcher = watcher;
+  }
+
+  private void showToWatcher(HttpResponse head) {
+    if (watcher != null) {
+      watcher.begins(head);
+    }
+  }
+
+  private @Nullable ResponseWatcher takeWatcher() {
+    ResponseWatcher taken = watcher;
+    watcher = null;
+    return taken;
   }
 
   /** Responds to the current request; from any thread. */
@@ -103,6 +122,7 @@ final class ResponseWriter {
       HttpUtil.setContentLength(response, response.content().readableBytes());
     }
     HttpUtil.setKeepAlive(response.headers(), request.protocolVersion(), keep);
+    showToWatcher(response);
     FullHttpResponse sent = response;
     if (isHead) {
       sent = response.replace(Unpooled.EMPTY_BUFFER);
@@ -113,8 +133,12 @@ final class ResponseWriter {
 
   private void finish(HttpContent last, boolean keep, HttpLink.@Nullable Delivery delivery) {
     abandoned = null;
+    ResponseWatcher watching = takeWatcher();
     connection.answered(keep);
     ChannelFuture written = writeLast(last, delivery);
+    if (watching != null) {
+      written.addListener(sent -> watching.ended(sent.isSuccess()));
+    }
     if (keep) {
       connection.awaitNext();
     } else {
@@ -159,6 +183,7 @@ final class ResponseWriter {
               HttpUtil.setTransferEncodingChunked(head, chunked);
             }
             HttpUtil.setKeepAlive(head.headers(), request.protocolVersion(), isKept(request));
+            showToWatcher(head);
             channel.writeAndFlush(head, channel.voidPromise());
             connection.watchPeer();
           }
@@ -288,6 +313,10 @@ final class ResponseWriter {
 
   /** Abandons the current response; on the loop. */
   void closed() {
+    ResponseWatcher watching = takeWatcher();
+    if (watching != null) {
+      watching.ended(false);
+    }
     Runnable present = abandoned;
     if (present != null) {
       abandoned = null;
