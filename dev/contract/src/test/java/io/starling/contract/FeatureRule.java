@@ -105,7 +105,7 @@ enum FeatureRule {
                     .doesNotContain("total_");
                 assertThat(metric.exportedName().endsWith("_total"))
                     .as("%s ends in _total", metric.name())
-                    .isEqualTo(metric.kind() != Metric.Kind.GAUGE);
+                    .isEqualTo(metric.kind() == Metric.Kind.COUNTER);
               });
     }
   },

@@ -79,17 +79,27 @@ class DashboardTest {
   }
 
   private static String panel(Metric metric, int index, int row) {
-    boolean isGauge = metric.kind() == Metric.Kind.GAUGE;
-    String series = metric.exportedName() + "{instance=~\"$instance\"}";
-    String value = isGauge ? series : "rate(" + series + "[$__rate_interval])";
+    String query =
+        switch (metric.kind()) {
+          case GAUGE -> "sum by (%s) (%s{%s})";
+          case COUNTER -> "sum by (%s) (rate(%s{%s}[$__rate_interval]))";
+          case HISTOGRAM ->
+              "histogram_quantile(0.99, sum by (%s, le) (rate(%s_bucket{%s}[$__rate_interval])))";
+        };
+    String unit =
+        switch (metric.kind()) {
+          case GAUGE -> "";
+          case COUNTER -> " per second";
+          case HISTOGRAM -> ", 99th percentile";
+        };
     String labels = String.join(", ", metric.labels());
     String title = metric.name().replaceFirst("starling\\.\\w+\\.", "").replace('.', ' ');
     return PANEL.formatted(
-        Json.write(isGauge ? title : title + " per second"),
+        Json.write(title + unit),
         Json.write(metric.help()),
         SOURCE,
         index % 3 * 8,
         row + 1 + index / 3 * 8,
-        Json.write("sum by (" + labels + ") (" + value + ")"));
+        Json.write(query.formatted(labels, metric.exportedName(), "instance=~\"$instance\"")));
   }
 }

@@ -79,8 +79,10 @@ class ServedFeaturesTest {
 
     assertThat(HttpAdmin.basic(node.node().listeners(), null, "", "").get("/metrics").body())
         .contains(
-            "starling_gateway_requests_total{api=\"shop\",path=\"/things/:name\",status=\"2xx\"}"
+            "starling_gateway_requests_total{api=\"shop\",path=\"/things/:name\",realm=\"com.shop\",status=\"2xx\"}"
                 + " 1.0",
+            "starling_gateway_request_seconds_count{api=\"shop\",path=\"/things/:name\",realm=\"com.shop\"}"
+                + " 1",
             "starling_agents_requests_total{method=\"initialize\"} 1.0",
             "starling_agents_sessions 1.0",
             "starling_agents_server_up{server=\"away\"} 0.0");

@@ -34,9 +34,18 @@ public final class GatewayFeature implements Feature {
   static final Metrics METRICS = new Metrics("starling.gateway");
 
   private static final Metric REQUESTS =
-      METRICS.counter("requests", "Requests to a gateway API path.", "api", "path", "status");
+      METRICS.counter(
+          "requests", "Requests to a gateway API path.", "realm", "api", "path", "status");
   private static final Metric SECONDS =
-      METRICS.counter("seconds", "Total time spent on requests to the path.", "api", "path");
+      METRICS.counter(
+          "seconds", "Total time spent on requests to the path.", "realm", "api", "path");
+  private static final Metric LATENCY =
+      METRICS.histogram(
+          "request.seconds",
+          "Time until the response to a request begins.",
+          "realm",
+          "api",
+          "path");
   private static final Metric ANSWERS_TOO_LONG =
       METRICS.counter(
           "answers.too.long",
@@ -154,9 +163,12 @@ public final class GatewayFeature implements Feature {
     List<Measure> all = new ArrayList<>();
     all.add(ANSWERS_TOO_LONG.of(gateway.answersTooLong()));
     for (Traffic.Row row : gateway.traffic().rows()) {
-      all.add(SECONDS.of(row.seconds(), row.api(), row.path()));
+      all.add(SECONDS.of(row.times().seconds(), row.realm(), row.api(), row.path()));
+      all.add(LATENCY.ofHistogram(row.times(), row.realm(), row.api(), row.path()));
       for (int status = 2; status < row.byClass().size(); status++) {
-        all.add(REQUESTS.of(row.byClass().get(status), row.api(), row.path(), status + "xx"));
+        all.add(
+            REQUESTS.of(
+                row.byClass().get(status), row.realm(), row.api(), row.path(), status + "xx"));
       }
     }
     return all;

@@ -155,7 +155,7 @@ public final class HttpGateway implements AutoCloseable {
               }
             },
             InstantSource.system());
-    this.traffic = new Traffic(specifications::ids);
+    this.traffic = new Traffic(specifications::endpoints);
   }
 
   /** Returns a realm, or the only one whose name differs from a name in case only, as in Bondy. */

@@ -6,6 +6,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminProcedure;
 import io.starling.gateway.api.PathClaims.Taken;
+import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.PathTable;
 import io.starling.gateway.openapi.OpenApi;
 import io.starling.gateway.specification.KeptApi;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -112,11 +112,11 @@ final class Specifications implements DocumentHandler<Specification> {
     return state.claims.table();
   }
 
-  /** Returns the ids of what is served. */
-  Set<String> ids() {
-    return state.all.keySet().stream()
-        .map(Specification.Key::id)
-        .collect(Collectors.toUnmodifiableSet());
+  /** Returns the paths of all APIs. */
+  Stream<Endpoint> endpoints() {
+    return state.all.values().stream()
+        .flatMap(api -> api.places().stream())
+        .map(PathTable.Place::endpoint);
   }
 
   // ---------------------------------------------------------------------------- administration

@@ -1,14 +1,15 @@
 package io.starling.gateway.api;
 
 import io.starling.gateway.endpoint.Endpoint;
+import io.starling.router.port.DurationHistogram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Counts requests by the paths of specifications, never by what clients write. What a specification
@@ -23,44 +24,47 @@ public final class Traffic {
   /**
    * The requests of a path so far.
    *
+   * @param realm of the specification
    * @param api the id of the specification
    * @param path as it stands there, with the base path
    * @param byClass the number of answers whose status begins with 2, 3, 4 and 5, at these places
-   * @param seconds the time that they have taken in all
+   * @param times how long they have taken
    */
-  public record Row(String api, String path, List<Long> byClass, double seconds) {}
+  public record Row(
+      String realm, String api, String path, List<Long> byClass, DurationHistogram times) {}
 
-  private record Name(String api, String path) {}
+  private record Name(String realm, String api, String path) {
+    static Name of(Endpoint endpoint) {
+      return new Name(endpoint.realm().text(), endpoint.specification(), endpoint.path());
+    }
+  }
 
   private static final class Counters {
     private final AtomicLongArray byClass = new AtomicLongArray(CLASSES);
-    private final LongAdder nanos = new LongAdder();
+    private final DurationHistogram times = new DurationHistogram();
   }
 
   private final Map<Name, Counters> counters = new ConcurrentHashMap<>();
-  private final Supplier<Set<String>> served;
+  private final Supplier<Stream<Endpoint>> served;
 
   /**
    * Counts nothing yet.
    *
-   * @param served the ids of the specifications that there are
+   * @param served the paths of all specifications
    */
-  Traffic(Supplier<Set<String>> served) {
+  Traffic(Supplier<Stream<Endpoint>> served) {
     this.served = served;
   }
 
   void count(Endpoint endpoint, int status, long nanos) {
-    Counters of =
-        counters.computeIfAbsent(
-            new Name(endpoint.specification(), endpoint.path()), _ -> new Counters());
+    Counters of = counters.computeIfAbsent(Name.of(endpoint), _ -> new Counters());
     of.byClass.incrementAndGet(Math.clamp(status / 100, 0, CLASSES - 1));
-    of.nanos.add(nanos);
+    of.times.add(nanos);
   }
 
   /** Returns all paths that have had requests. */
   public List<Row> rows() {
-    Set<String> present = served.get();
-    counters.keySet().removeIf(name -> !present.contains(name.api));
+    counters.keySet().retainAll(served.get().map(Name::of).collect(Collectors.toSet()));
     List<Row> rows = new ArrayList<>();
     counters.forEach(
         (name, of) -> {
@@ -68,7 +72,7 @@ public final class Traffic {
           for (int i = 0; i < CLASSES; i++) {
             byClass.add(of.byClass.get(i));
           }
-          rows.add(new Row(name.api, name.path, byClass, of.nanos.sum() / 1e9));
+          rows.add(new Row(name.realm, name.api, name.path, byClass, of.times));
         });
     return rows;
   }

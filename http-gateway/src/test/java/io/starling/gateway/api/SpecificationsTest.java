@@ -205,7 +205,7 @@ class SpecificationsTest {
           return true;
         });
 
-    assertThat(node.specifications.ids()).containsExactly("a");
+    assertThat(node.specifications.endpoints().map(it -> it.specification())).containsOnly("a");
     assertThatThrownBy(() -> node.load(1, Json.write(misspelt)))
         .hasMessageContaining("did you mean 'host'?");
   }

@@ -10,6 +10,7 @@ import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.policy.CallPolicies;
 import io.starling.router.port.Descriptions;
+import io.starling.router.port.DurationHistogram;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
@@ -46,8 +47,14 @@ public interface Feature extends AutoCloseable {
    * The current value of one time series; see {@link Metric#of}.
    *
    * @param tags the label values by label name
+   * @param value for a histogram, the sum of its durations in seconds
+   * @param histogram null for counters and gauges
    */
-  record Measure(Metric metric, Map<String, String> tags, Number value) {
+  record Measure(
+      Metric metric,
+      Map<String, String> tags,
+      Number value,
+      @Nullable DurationHistogram histogram) {
 
     /** Returns the metric's name, with dots. */
     public String name() {

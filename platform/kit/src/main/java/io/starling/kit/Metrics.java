@@ -33,6 +33,11 @@ public final class Metrics {
     return add(name, Metric.Kind.COUNTER, help, labels);
   }
 
+  /** Declares a histogram of durations. Its name ends in {@code seconds}. */
+  public Metric histogram(String name, String help, String... labels) {
+    return add(name, Metric.Kind.HISTOGRAM, help, labels);
+  }
+
   private Metric add(String name, Metric.Kind kind, String help, String... labels) {
     Metric metric = new Metric(prefix + "." + name, kind, help, List.of(labels));
     all.add(metric);

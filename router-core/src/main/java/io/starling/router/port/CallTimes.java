@@ -81,12 +81,17 @@ public final class CallTimes {
     return (outcome.ordinal() * PARTS + part.ordinal()) * NUMBERS;
   }
 
-  private static void add(long[] numbers, int first, long nanos) {
+  /** Returns the index of the number that counts a duration. */
+  static int bucket(long nanos) {
     int bound = 0;
     while (bound < BOUNDS.length && nanos > BOUNDS[bound]) {
       bound++;
     }
-    increase(numbers, first + bound, 1);
+    return bound;
+  }
+
+  private static void add(long[] numbers, int first, long nanos) {
+    increase(numbers, first + bucket(nanos), 1);
     increase(numbers, first + NUMBERS - 1, nanos);
   }
 

@@ -134,7 +134,7 @@ public final class CallMetrics {
     unnamed.put(realm, numbers);
   }
 
-  private static HistogramDataPointSnapshot point(Labels labels, long[] numbers) {
+  static HistogramDataPointSnapshot point(Labels labels, long[] numbers) {
     var buckets = ClassicHistogramBuckets.of(BOUNDS, Arrays.copyOf(numbers, BOUNDS.length));
     double sum = seconds(numbers[BOUNDS.length]);
     return new HistogramDataPointSnapshot(buckets, sum, labels, Exemplars.EMPTY, 0);

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
+import io.starling.router.port.DurationHistogram;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +35,27 @@ class SamplesTest {
 
     assertThat(lines())
         .containsExactly("starling_open{name=\"a\\\"\\\\\\\\n\u00e4\",realm=\"\"} 1.0");
+  }
+
+  @Test
+  void aRealmWithTooManyHistogramsLeavesTheOthersTheirs() {
+    Metric metric = new Metrics("starling").histogram("seconds", "Durations.", "realm", "path");
+    DurationHistogram times = new DurationHistogram();
+    times.add(3_000_000);
+    for (int i = 0; i < Samples.HISTOGRAMS_MAX; i++) {
+      samples.add(metric.ofHistogram(times, "large", "/" + i));
+    }
+    samples.add(metric.ofHistogram(times, "small", "/y"));
+    samples.add(metric.ofHistogram(times, "small", "/z"));
+
+    List<String> lines = lines();
+
+    assertThat(lines).filteredOn(it -> it.contains("_count")).hasSize(Samples.HISTOGRAMS_MAX);
+    assertThat(lines)
+        .contains(
+            "starling_seconds_bucket{path=\"/y\",realm=\"small\",le=\"0.002\"} 0",
+            "starling_seconds_bucket{path=\"/y\",realm=\"small\",le=\"0.005\"} 1",
+            "starling_seconds_sum{path=\"/z\",realm=\"small\"} 0.003");
   }
 
   private List<String> lines() {
