@@ -435,6 +435,7 @@ log:
   output: stderr                       # or stdout
   levels: {}                           # for example {io.netty: warn}
   slow-calls: off                      # like 500ms: a line for each call that takes longer
+  access: false                        # true: a line for each request to the gateway
 
 metrics:
   enabled: true

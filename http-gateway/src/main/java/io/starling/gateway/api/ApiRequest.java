@@ -195,6 +195,7 @@ final class ApiRequest {
                         401, "authentication_required", "log in with this API's OpenID provider"));
               } else {
                 this.session = session;
+                responder.access().loggedIn(session.user());
                 answerAtOnce();
               }
             });

@@ -35,13 +35,11 @@ import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -60,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpGateway implements AutoCloseable {
 
-  private static final Set<String> METHODS =
+  static final Set<String> METHODS =
       Set.of("DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT");
 
   /** The first status of errors that are not the client's own (RFC 9110, section 15.6). */
@@ -197,8 +195,8 @@ public final class HttpGateway implements AutoCloseable {
   }
 
   private void handle(HttpRoutes routes, @Nullable FileDirectory rootFiles, HttpExchange exchange) {
-    String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-    Responder responder = new Responder(exchange, id, Bodies.JSON, _ -> {}, false);
+    AccessEntry access = new AccessEntry(exchange);
+    Responder responder = new Responder(exchange, access, Bodies.JSON, _ -> {}, false);
     try {
       Target target = Target.of(exchange);
       PathTable.Match match =
@@ -212,19 +210,24 @@ public final class HttpGateway implements AutoCloseable {
       if (match == null && routes.showFrontPage(exchange)) {
         return;
       }
+      access.logAtEnd();
+      if (match != null) {
+        access.matched(match.place().endpoint());
+      }
       if (!door.admits(exchange)) {
         return;
       }
       if (match != null && actionOfGet(match) instanceof Action.Alias(String path)) {
         serveAlias(routes.dynamicAt(path), exchange);
       } else if (match != null) {
-        serve(exchange, id, target, match);
+        serve(exchange, access, target, match);
       } else if (Cors.isPreflight(exchange)) {
         responder.allow(METHODS, null, Context.of(Map.of()));
       } else {
         throw new ApiError(404, "not_found", "nothing is here");
       }
     } catch (ApiError refusal) {
+      access.logAtEnd();
       responder.refuse(refusal);
     }
   }
@@ -244,7 +247,8 @@ public final class HttpGateway implements AutoCloseable {
     handler.handle(exchange);
   }
 
-  private void serve(HttpExchange exchange, String id, Target target, PathTable.Match match) {
+  private void serve(
+      HttpExchange exchange, AccessEntry access, Target target, PathTable.Match match) {
     Endpoint endpoint = match.place().endpoint();
     long begun = System.nanoTime();
     Span span = trace(exchange, target, endpoint);
@@ -256,7 +260,7 @@ public final class HttpGateway implements AutoCloseable {
         };
     Responder plain =
         new Responder(
-            exchange, id, Bodies.JSON, counter, endpoint.security() instanceof Security.Oidc);
+            exchange, access, Bodies.JSON, counter, endpoint.security() instanceof Security.Oidc);
     try {
       serve(exchange, plain, target, match, endpoint);
     } catch (ApiError refusal) {
@@ -323,7 +327,7 @@ public final class HttpGateway implements AutoCloseable {
     String mediaType =
         isForwarded ? Bodies.JSON : acceptable(exchange.headers(), endpoint.media().provides());
     Responder responder =
-        new Responder(exchange, plain.id(), mediaType, plain.answered(), plain.allowsCookies());
+        new Responder(exchange, plain.access(), mediaType, plain.answered(), plain.allowsCookies());
     ApiRequest served = new ApiRequest(services, exchange, responder, endpoint, operation, request);
     boolean needsNobody =
         endpoint.security() instanceof Security.Open

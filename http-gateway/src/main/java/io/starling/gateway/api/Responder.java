@@ -29,25 +29,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Answers a request.
  *
- * @param id of the request, for people who compare the answer with a log
+ * @param access has the id of the request, for people who compare the answer with a log
  * @param mediaType of values, unless the answer says another
  * @param answered is told the status
  * @param allowsCookies whether scripts of other origins can send the login cookie
  */
 record Responder(
     HttpExchange exchange,
-    String id,
+    AccessEntry access,
     String mediaType,
     IntConsumer answered,
     boolean allowsCookies) {
 
-  private static final String REQUEST_ID = "X-Request-Id";
+  static final String REQUEST_ID = "X-Request-Id";
   private static final int RETRY_SECONDS = 1;
   private static final int TOO_MANY = 429;
 
+  String id() {
+    return access.id();
+  }
+
   /** Returns the same with somebody else who is told the status. */
   Responder withAnswered(IntConsumer other) {
-    return new Responder(exchange, id, mediaType, other, allowsCookies);
+    return new Responder(exchange, access, mediaType, other, allowsCookies);
   }
 
   /**
@@ -138,7 +142,7 @@ record Responder(
       Cors.allowCookies(response.headers(), exchange.headers());
     }
     Cors.addTo(response.headers(), exchange.headers());
-    response.headers().set(REQUEST_ID, id);
+    response.headers().set(REQUEST_ID, id());
     if (response.status().code() == TOO_MANY
         && !response.headers().contains(HttpHeaderNames.RETRY_AFTER)) {
       response.headers().set(HttpHeaderNames.RETRY_AFTER, RETRY_SECONDS);

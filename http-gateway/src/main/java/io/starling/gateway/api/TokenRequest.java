@@ -126,6 +126,7 @@ final class TokenRequest {
     if (client == null || !tokens.isIn(realm, client, TokenIssuer.CLIENTS)) {
       throw new OAuthException(INVALID_CLIENT, "the client id or the client secret is wrong");
     }
+    responder.access().loggedIn(client);
     body.waitsNoMore(memory);
     return client;
   }

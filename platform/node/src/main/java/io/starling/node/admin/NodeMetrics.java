@@ -14,6 +14,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterCounters;
 import io.starling.node.data.Readiness;
+import io.starling.node.host.Logging;
 import io.starling.node.monitoring.Alarm;
 import io.starling.node.monitoring.Alarms;
 import io.starling.node.monitoring.CallMetrics;
@@ -316,6 +317,10 @@ final class NodeMetrics {
   static void addResources(Samples all, ResourceMonitor resources, ValueMemory values) {
     all.gauge("memory.shortage", "Memory pressure.", resources.shortage());
     all.counter("clock.jumps", "Jumps of the system clock.", resources.clockJumps());
+    all.counter(
+        "log.lines.dropped",
+        "Log lines dropped because the log's reader was too slow.",
+        Logging.droppedLines());
     GuardedWork.failures()
         .forEach(
             (work, count) ->

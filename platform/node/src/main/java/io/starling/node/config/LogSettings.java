@@ -28,7 +28,9 @@ public record LogSettings(
             max = "1h",
             zero = "none",
             doc = "[Logs calls](monitoring.md#call-latency) that take longer than this.")
-        Duration slowCalls) {
+        Duration slowCalls,
+    @Key(fallback = "false", doc = "[Logs each request](monitoring.md#access-log) to the gateway.")
+        boolean access) {
 
   /** A log level. */
   public enum Level {

@@ -8,11 +8,13 @@ import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.pattern.CompositeConverter;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.starling.kit.endpoint.AccessLog;
 import io.starling.node.config.LogSettings;
 import io.starling.settings.VisibleText;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -70,9 +73,11 @@ public final class Logging extends ContextAwareBase implements Configurator {
           LogSettings.Format.TEXT,
           LogSettings.Output.STDERR,
           Map.of(),
-          Duration.ZERO);
+          Duration.ZERO,
+          false);
 
   private static final RecentLog RECENT = new RecentLog();
+  private static final LongAdder DROPPED = new LongAdder();
 
   /** Made by logback. */
   public Logging() {}
@@ -86,6 +91,11 @@ public final class Logging extends ContextAwareBase implements Configurator {
   /** Returns the latest lines, for bug reports. A reload keeps them. */
   public static RecentLog recent() {
     return RECENT;
+  }
+
+  /** Returns the number of lines that were dropped because the output was too slow. */
+  public static long droppedLines() {
+    return DROPPED.sum();
   }
 
   /** Logs by the settings of a node from now on. */
@@ -137,17 +147,21 @@ public final class Logging extends ContextAwareBase implements Configurator {
   }
 
   private static void apply(LoggerContext context, LogSettings settings) {
-    ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
-    appender.setContext(context);
-    appender.setTarget(
+    ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+    console.setContext(context);
+    console.setTarget(
         switch (settings.output()) {
           case STDERR -> "System.err";
           case STDOUT -> "System.out";
         });
-    appender.setEncoder(encoder(context, settings.format()));
+    console.setEncoder(encoder(context, settings.format()));
+    console.start();
+    Appender<ILoggingEvent> appender = settings.access() ? new LogQueue(console, DROPPED) : console;
     appender.addFilter(new Repetitions(System::nanoTime));
     appender.addFilter(RECENT);
-    appender.start();
+    if (!appender.isStarted()) {
+      appender.start();
+    }
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.addAppender(appender);
 
@@ -158,6 +172,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger(KAFKA_ADMIN).setLevel(Level.OFF);
     context.getLogger(KAFKA_POLLS).setLevel(Level.OFF);
     context.getLogger(WAMP_CLIENT).setLevel(Level.OFF);
+    context.getLogger(AccessLog.LOGGER).setLevel(settings.access() ? Level.INFO : Level.OFF);
     settings.levels().forEach((name, level) -> context.getLogger(name).setLevel(level(level)));
   }
 

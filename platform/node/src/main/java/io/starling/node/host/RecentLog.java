@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import io.starling.kit.endpoint.AccessLog;
 import io.starling.settings.VisibleText;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,7 +15,7 @@ import org.slf4j.event.KeyValuePair;
 
 /**
  * The latest log lines of this process, in a form that can leave the site. It is the log's last
- * filter, so it sees no repeated lines.
+ * filter, so it sees no repeated lines. It omits the access log, which would displace all else.
  *
  * <p>Error texts can quote a payload or a partner's response. A line therefore keeps only its fixed
  * message, numbers, the values of keys that name things, and exceptions without their messages.
@@ -61,7 +62,8 @@ public final class RecentLog extends Filter<ILoggingEvent> {
 
   @Override
   public synchronized FilterReply decide(ILoggingEvent event) {
-    if (event.getLevel().isGreaterOrEqual(Level.INFO)) {
+    if (event.getLevel().isGreaterOrEqual(Level.INFO)
+        && !event.getLoggerName().equals(AccessLog.LOGGER)) {
       StringBuilder line = describe(event);
       line.setLength(Math.min(line.length(), LINE_MAX));
       lines.add(line.append('\n').toString());
