@@ -6,6 +6,7 @@ import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.uri.Uri;
 import java.text.ParseException;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -28,10 +29,12 @@ public final class LoginSecret {
   private static final Uri NO_REALM = Uri.of("");
 
   private volatile byte[] key;
+  private volatile byte[] previousKey;
   private volatile boolean isStored;
 
   private LoginSecret(byte[] secret) {
     this.key = keyOf(secret);
+    this.previousKey = key;
   }
 
   private static byte[] keyOf(byte[] secret) {
@@ -86,11 +89,23 @@ public final class LoginSecret {
                 kept -> {
                   SecretStore.Entry entry = kept.after();
                   if (entry != null) {
-                    secret.isStored = true;
-                    secret.key = keyOf(decode(entry.value()));
+                    secret.adopt(keyOf(decode(entry.value())));
                   }
                 }));
     return secret;
+  }
+
+  private void adopt(byte[] stored) {
+    if (!Arrays.equals(stored, key)) {
+      previousKey = key;
+      key = stored;
+    }
+    isStored = true; // Last, because its readers then rely on the key.
+  }
+
+  /** Returns the secret that this process had before it took its cluster's, or else a copy. */
+  public LoginSecret previous() {
+    return of(previousKey);
   }
 
   /** Returns false while a secret from {@link #following} is still random. */

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * from the cluster's secret and a random page key, which the console keeps in its local storage and
  * sends in a header. Scripts cannot read the cookie. Other sites, and other ports of the same host,
  * cannot read the page key. Every node of the cluster can decrypt the cookie, and then checks the
- * credential as if the request had carried it.
+ * credential as if the request had carried it. A node whose secret has changed, because it has met
+ * other nodes, also accepts the cookies that it made before.
  *
  * <p>Threads: safe for all.
  */
@@ -79,7 +80,7 @@ public final class ConsoleLogins {
   private final LoginSecret secret;
   private final InstantSource clock;
 
-  /** The names of the cookies that were logged out on this node. */
+  /** The page keys that were logged out on this node. */
   private final Cache<String, Boolean> loggedOut =
       Caffeine.newBuilder().maximumSize(LOGOUTS_MAX).expireAfterWrite(LIFETIME).build();
 
@@ -102,7 +103,7 @@ public final class ConsoleLogins {
   /** Returns the response that deletes the cookie. This node also refuses copies of it. */
   Answer logOut(Browser browser) {
     if (decrypt(browser) != null) {
-      loggedOut.put(cookieName(browser), true);
+      loggedOut.put(browser.pageKey, true);
     }
     Cookie cookie = cookie(browser, "");
     cookie.setMaxAge(0);
@@ -115,7 +116,7 @@ public final class ConsoleLogins {
    * @throws ApiError if the cookie is missing, invalid, expired or logged out
    */
   Credential credential(Browser browser) {
-    String content = loggedOut.getIfPresent(cookieName(browser)) == null ? decrypt(browser) : null;
+    String content = loggedOut.getIfPresent(browser.pageKey) == null ? decrypt(browser) : null;
     if (content != null) {
       String[] fields = content.split("\n", 3);
       if (Long.parseLong(fields[0]) > clock.instant().getEpochSecond()) {
@@ -133,7 +134,7 @@ public final class ConsoleLogins {
    * The cookie has no path, so the browser limits it to {@code services} under any proxy prefix.
    */
   private Cookie cookie(Browser browser, String value) {
-    DefaultCookie cookie = new DefaultCookie(cookieName(browser), value);
+    DefaultCookie cookie = new DefaultCookie(cookieName(secret, browser), value);
     cookie.setHttpOnly(true);
     cookie.setSameSite(SameSite.Strict);
     cookie.setSecure(browser.isSecure);
@@ -141,7 +142,7 @@ public final class ConsoleLogins {
   }
 
   /** All ports of a host share their cookies, so each login needs its own name. */
-  private String cookieName(Browser browser) {
+  private static String cookieName(LoginSecret secret, Browser browser) {
     return "starling-"
         + HexFormat.of().formatHex(secret.hmac("console cookie " + browser.pageKey), 0, 12);
   }
@@ -149,7 +150,8 @@ public final class ConsoleLogins {
   private String encrypt(Browser browser, String content) {
     byte[] nonce = RandomBytes.of(NONCE_BYTES);
     try {
-      byte[] sealed = cipher(Cipher.ENCRYPT_MODE, browser, nonce).doFinal(content.getBytes(UTF_8));
+      byte[] sealed =
+          cipher(Cipher.ENCRYPT_MODE, secret, browser, nonce).doFinal(content.getBytes(UTF_8));
       byte[] value =
           ByteBuffer.allocate(NONCE_BYTES + sealed.length).put(nonce).put(sealed).array();
       return Base64.getUrlEncoder().withoutPadding().encodeToString(value);
@@ -159,12 +161,17 @@ public final class ConsoleLogins {
   }
 
   private @Nullable String decrypt(Browser browser) {
-    String name = cookieName(browser);
+    String content = decrypt(secret, browser);
+    return content == null ? decrypt(secret.previous(), browser) : content;
+  }
+
+  private static @Nullable String decrypt(LoginSecret secret, Browser browser) {
+    String name = cookieName(secret, browser);
     for (Cookie cookie : ServerCookieDecoder.LAX.decodeAll(browser.cookies)) {
       if (cookie.name().equals(name)) {
         try {
           byte[] value = Base64.getUrlDecoder().decode(cookie.value());
-          Cipher cipher = cipher(Cipher.DECRYPT_MODE, browser, value);
+          Cipher cipher = cipher(Cipher.DECRYPT_MODE, secret, browser, value);
           return new String(cipher.doFinal(value, NONCE_BYTES, value.length - NONCE_BYTES), UTF_8);
         } catch (GeneralSecurityException | IllegalArgumentException invalid) {
           return null;
@@ -174,7 +181,8 @@ public final class ConsoleLogins {
     return null;
   }
 
-  private Cipher cipher(int mode, Browser browser, byte[] nonce) throws GeneralSecurityException {
+  private static Cipher cipher(int mode, LoginSecret secret, Browser browser, byte[] nonce)
+      throws GeneralSecurityException {
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
     cipher.init(
         mode,
