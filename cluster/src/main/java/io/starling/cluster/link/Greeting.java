@@ -1,5 +1,6 @@
 package io.starling.cluster.link;
 
+import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.Octets;
 import java.util.List;
 import java.util.UUID;
@@ -36,8 +37,9 @@ sealed interface Greeting {
    * @param last what the sender got on the last link between the same two processes, or null
    * @param carrier the name of the node that carries the link; null when there is none in between,
    *     and from the acceptor, which does not know
+   * @param ids null from a node of protocol 11
    */
-  record Agreed(Octets ticket, @Nullable Tally last, @Nullable String carrier)
+  record Agreed(Octets ticket, @Nullable Tally last, @Nullable String carrier, @Nullable Ids ids)
       implements Greeting {}
 
   /** That the receiver is refused. */

@@ -16,6 +16,8 @@ import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.NodeIdentity;
+import io.starling.cluster.wire.ControlCodec;
+import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.FieldReader;
 import io.starling.cluster.wire.FieldWriter;
 import io.starling.cluster.wire.Octets;
@@ -69,6 +71,10 @@ final class GreetingCodec {
         }
         if (m.carrier() != null) {
           fields.text(4, m.carrier());
+        }
+        Ids ids = m.ids();
+        if (ids != null) {
+          fields.fields(5, nested -> ControlCodec.writeIds(ids, nested));
         }
       }
       case Refused m -> {
@@ -227,16 +233,18 @@ final class GreetingCodec {
     Long link = null;
     long events = 0;
     String carrier = null;
+    Ids ids = null;
     while (in.next()) {
       switch (in.number()) {
         case 1 -> ticket = Octets.of(in.bytes());
         case 2 -> link = in.integer();
         case 3 -> events = in.integer();
         case 4 -> carrier = text(in);
+        case 5 -> ids = ControlCodec.readIds(in.fields());
         default -> {}
       }
     }
-    return new Agreed(ticket, link == null ? null : new Tally(link, events), carrier);
+    return new Agreed(ticket, link == null ? null : new Tally(link, events), carrier, ids);
   }
 
   private static Refused refused(FieldReader in) {

@@ -158,6 +158,10 @@ final class Links implements NodeLink.Home {
     return quiet;
   }
 
+  Ids ids() {
+    return place.ids().told();
+  }
+
   // New ones.
 
   /** Both nodes agree to a link, whose control connection this is. */
@@ -190,6 +194,11 @@ final class Links implements NodeLink.Home {
     draining.stream()
         .filter(earlier -> earlier.peer().process().equals(peer.process()))
         .forEach(NodeLink::abortDraining);
+    // A request on a data connection can need an id, and overtake the control connection's Ids.
+    Ids theirs = agreement.theirs().ids();
+    if (theirs != null) {
+      told(link, theirs);
+    }
     links.add(link);
     tickets.put(ticket, link);
     node.linked(link, address, agreement.theirs().last());
@@ -288,7 +297,7 @@ final class Links implements NodeLink.Home {
                 link.end("the node that relayed some of the link's connections is unreachable"));
     if (place.ids().version() != idsTold) {
       idsTold = place.ids().version();
-      tell(place.ids().told());
+      tell(ids());
     }
   }
 
@@ -431,7 +440,7 @@ final class Links implements NodeLink.Home {
         .addKeyValue("address", link.address())
         .log("linked to another node");
     place.durable().linked(link.peer().node().id(), new LinkLine(eventLoop, link));
-    link.send(place.ids().told());
+    link.send(ids());
     link.send(new Peers(neighbours.linked()));
     link.send(new DiskState(localNode.hasRoom()));
     if (localNode.isLeaving()) {

@@ -151,7 +151,8 @@ final class PendingConnections implements PendingConnection.Home {
     return new Agreed(
         guest.side() == Side.ACCEPTOR ? PendingConnection.random() : Octets.NONE,
         before == null ? null : before.tally(peer.process()),
-        guest.way().carrier());
+        guest.way().carrier(),
+        links.ids());
   }
 
   @Override

@@ -110,13 +110,7 @@ public final class ControlCodec {
       case RouteDigestWanted m -> RouteCheckFields.write(m, fields);
       case ListedRoutes m -> RouteCheckFields.write(m, fields);
       case RouteDigest m -> RouteCheckFields.write(m, fields);
-      case Ids m -> {
-        fields.uuid(1, m.origin());
-        fields.bytes(2, m.key().bytes());
-        fields.integer(3, m.keyInUse() ? 1 : 0);
-        fields.integer(4, m.tag());
-        fields.integer(5, m.tagInUse() ? 1 : 0);
-      }
+      case Ids m -> writeIds(m, fields);
       case Members m -> fields.fields(1, f -> MemberFields.write(m.message(), f));
       case Durable m -> fields.bytes(1, m.content().bytes());
       case Leaving _, Parting _, RoutesTold _, ConfirmRoutes _, RoutesConfirmed _ -> {}
@@ -166,7 +160,7 @@ public final class ControlCodec {
       case ROUTE_DIGEST_WANTED -> RouteCheckFields.digestWanted(fields);
       case LISTED_ROUTES -> RouteCheckFields.listedRoutes(fields);
       case ROUTE_DIGEST -> RouteCheckFields.digest(fields);
-      case IDS -> ids(fields);
+      case IDS -> readIds(fields);
       case MEMBERS -> members(fields);
       case DURABLE -> durable(fields);
       default -> {
@@ -359,7 +353,17 @@ public final class ControlCodec {
     return new Durable(content);
   }
 
-  private static Ids ids(FieldReader in) {
+  /** Writes the fields of a message that is also part of a link's handshake. */
+  public static void writeIds(Ids ids, FieldWriter out) {
+    out.uuid(1, ids.origin());
+    out.bytes(2, ids.key().bytes());
+    out.integer(3, ids.keyInUse() ? 1 : 0);
+    out.integer(4, ids.tag());
+    out.integer(5, ids.tagInUse() ? 1 : 0);
+  }
+
+  /** Reads what {@link #writeIds} has written. */
+  public static Ids readIds(FieldReader in) {
     UUID origin = null;
     Octets key = null;
     boolean keyInUse = false;

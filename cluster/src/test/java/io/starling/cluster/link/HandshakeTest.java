@@ -66,7 +66,7 @@ class HandshakeTest {
     @Override
     public Agreed terms(Hello peer) {
       return new Agreed(
-          Octets.of(new byte[] {(byte) side.ordinal()}), new Tally(side.ordinal(), 7), null);
+          Octets.of(new byte[] {(byte) side.ordinal()}), new Tally(side.ordinal(), 7), null, null);
     }
 
     private Outcome.Linked linked() {
