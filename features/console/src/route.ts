@@ -63,14 +63,28 @@ function note(query: Record<string, string>): void {
   history.replaceState(null, '', showing(path || '#/', { ...Object.fromEntries(here().query), ...query }))
 }
 
-/** Returns a value of the address, which the page may change. */
-export function useNoted(name: string, usual = ''): [string, (value: string) => void] {
+/**
+ * Returns a value of the address, which the page may change.
+ *
+ * @param shared returns the part of a value that may be in the address
+ */
+export function useNoted(
+  name: string,
+  usual = '',
+  shared = (value: string) => value,
+): [string, (value: string) => void] {
   const [value, setValue] = useState(() => here().query.get(name) ?? usual)
   return [
     value,
     (next) => {
       setValue(next)
-      note({ [name]: next })
+      note({ [name]: shared(next) })
     },
   ]
+}
+
+/** Returns a checkbox's state, which is kept in the address. */
+export function useNotedFlag(name: string, usual = false): [boolean, (isSet: boolean) => void] {
+  const [value, setValue] = useNoted(name, String(usual))
+  return [value === 'true', (isSet) => setValue(String(isSet))]
 }

@@ -168,13 +168,11 @@ export function ContractPage({
 /** Returns the values with which the page "Try it" sends an example. */
 function request(side: Side, uri: string, { positional }: Described, example: Example | undefined) {
   if (side === 'topics') {
-    const payload = example?.payload === undefined ? '' : JSON.stringify({ args: [example.payload] })
-    return { action: 'publish', topic: topicOf(uri, example ?? {}), payload }
+    const args = example?.payload === undefined ? '' : JSON.stringify([example.payload])
+    return { action: 'publish', topic: topicOf(uri, example ?? {}), args }
   }
-  return {
-    procedure: uri,
-    payload: example ? JSON.stringify(callOf(positional?.map(String) ?? [], example.arguments ?? {})) : '',
-  }
+  const { args, kwargs } = example ? callOf(positional?.map(String) ?? [], example.arguments ?? {}) : {}
+  return { procedure: uri, args: JSON.stringify(args) ?? '', kwargs: JSON.stringify(kwargs) ?? '' }
 }
 
 function Schemas({ described, types }: { described: Described; types: RealmContract['types'] }) {

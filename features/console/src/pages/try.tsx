@@ -15,7 +15,7 @@ import { PayloadViewer } from '../parts/payload'
 import { Uri } from '../parts/uri'
 import { useRecording, type Wanted } from '../recording'
 import { useWho } from '../rights'
-import { showing, to, useNoted } from '../route'
+import { showing, to, useNoted, useNotedFlag } from '../route'
 import { count, counted } from '../text'
 import { MATCHES } from './grants'
 
@@ -84,7 +84,8 @@ export function TryIt({ realm }: { realm: string }) {
         </section>
         <section class="card" aria-label="Receive">
           <h2>Subscribe</h2>
-          <Subscribe {...actor} />
+          {/* A subscription ends when its user changes. */}
+          <Subscribe key={JSON.stringify(actor)} {...actor} />
         </section>
       </div>
     </>
@@ -128,14 +129,14 @@ function Call({ realm, user, groups }: Actor) {
 
 function Publish({ realm, user, groups }: Actor) {
   const [topic, setTopic] = useNoted('topic')
-  const [retain, setRetain] = useState(false)
+  const [retain, setRetain] = useNotedFlag('retain')
   const topics = useSuggestions<SessionRoute>('subscription.list', realm, topic, ({ uri }) => uri)
   const [fields, read] = useArguments()
   return (
     <Request
       verb="Send the event"
       send={() => call('try.publish', [realm, topic], { user, ...groupsKeyword(groups), retain, ...read() })}
-      why={showing(to('why', 'may'), { realm, user, groups, action: 'event', uri: topic })}
+      why={showing(to('why', 'may'), { realm, user, groups, action: 'event', uri: topic, to: user })}
       result={({ kwargs }) => <p>Published with the id {String(kwargs?.publication_id)}.</p>}
     >
       <Text

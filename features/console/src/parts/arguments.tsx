@@ -1,11 +1,10 @@
 // Edits the arguments of a call or an event: as JSON, or as a form built from a JSON Schema.
 import type { ComponentChildren } from 'preact'
-import { useState } from 'preact/hooks'
 import { Refusal } from '../api'
 import { callOf } from '../contracts'
 import { isObject, parse } from '../json'
 import type { Description, Payload } from '../model'
-import { useNoted } from '../route'
+import { useNoted, useNotedFlag } from '../route'
 import { Choice, Code, Text } from './fields'
 
 type Schema = NonNullable<Description['arguments']>
@@ -27,24 +26,32 @@ function parsed(label: string, text: string, expected: string, isValid: (value: 
   return value
 }
 
-/** Returns the arguments that a link has put into the address, if any. */
-function prefilled(text: string): Payload | undefined {
-  try {
-    const payload = parse(text)
-    return isObject(payload) ? payload : undefined
-  } catch {
-    return undefined
-  }
-}
+const SECRET =
+  /pass(?!enger)|pwd|secret|token|ticket|credential|authorization|bearer|(api|access|private).?key/i
+
+/** The address passes through the node after a login at an OpenID provider. */
+const SHARED_MAX = 2000
+
+const shared = (text: string) => (SECRET.test(text) || text.length > SHARED_MAX ? '' : text)
 
 /** Returns the fields, and a function that reads them. That function throws if one is invalid. */
 export function useArguments(description?: Description): [fields: ComponentChildren, read: () => Payload] {
-  const initial = prefilled(useNoted('payload')[0])
-  const [args, setArgs] = useState(JSON.stringify(initial?.args) ?? '')
-  const [kwargs, setKwargs] = useState(JSON.stringify(initial?.kwargs) ?? '')
-  const [values, setValues] = useState(new Map<string, string>())
-  const [prefersJson, setPrefersJson] = useState(initial !== undefined)
   const properties = propertiesOf(description)
+  const secrets = properties
+    .filter(([name, { format, writeOnly }]) => SECRET.test(name) || format === 'password' || writeOnly)
+    .map(([name]) => name)
+  // In JSON, a secret can be a positional argument, which has no name to recognize it by.
+  const sharedJson = (text: string) => (secrets.length ? '' : shared(text))
+  const [args, setArgs] = useNoted('args', '', sharedJson)
+  const [kwargs, setKwargs] = useNoted('kwargs', '', sharedJson)
+  const [form, setForm] = useNoted('form', '', (text) => {
+    const fields = [...new URLSearchParams(text)]
+    return String(
+      new URLSearchParams(fields.filter(([name, value]) => !secrets.includes(name) && shared(value))),
+    )
+  })
+  const values = new Map(new URLSearchParams(form))
+  const [prefersJson, setPrefersJson] = useNotedFlag('json', !!(args || kwargs))
   const switcher = properties.length > 0 && (
     <label>
       <input type="checkbox" checked={prefersJson} onChange={() => setPrefersJson(!prefersJson)} /> Write JSON
@@ -54,7 +61,13 @@ export function useArguments(description?: Description): [fields: ComponentChild
   if (!description || !properties.length || prefersJson) {
     return [
       <>
-        <Code label="Arguments" placeholder='["text", 42]' value={args} onInput={setArgs} />
+        <Code
+          label="Arguments"
+          hint={sharedJson(args) && 'The address of this page contains these arguments.'}
+          placeholder='["text", 42]'
+          value={args}
+          onInput={setArgs}
+        />
         <Code label="Keyword arguments" placeholder='{"name": "value"}' value={kwargs} onInput={setKwargs} />
         {switcher}
       </>,
@@ -75,7 +88,7 @@ export function useArguments(description?: Description): [fields: ComponentChild
           schema={schema}
           isOptional={!(Array.isArray(required) && required.includes(name))}
           value={values.get(name) ?? ''}
-          onInput={(text) => setValues((before) => new Map(before).set(name, text))}
+          onInput={(text) => setForm(String(new URLSearchParams([...values.set(name, text)])))}
         />
       ))}
       {switcher}
