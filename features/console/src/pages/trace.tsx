@@ -10,7 +10,7 @@ import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { type Recording, useRecording, type Wanted } from '../recording'
 import { useMay } from '../rights'
-import { useNoted } from '../route'
+import { useNoted, useNotedFlag } from '../route'
 import { count, moment } from '../text'
 import { Message } from './losses'
 
@@ -27,16 +27,22 @@ export function TracePage() {
   const [user, setUser] = useNoted('user')
   const [session, setSession] = useNoted('session')
   const [address, setAddress] = useNoted('address')
-  const [payload, setPayload] = useState(false)
+  const [payload, setPayload] = useNotedFlag('payload')
   const maySeePayloads = useMay('trace.payload')
-  const chosen = (): Wanted => ({
+  const chosen = (withPayloads = payload): Wanted => ({
     procedure: 'trace',
     args: scope.args,
     // What is no number goes as it is, and the node says so.
-    kwargs: { uri, user, address, session: Number(session) || session, payload: payload || undefined },
+    kwargs: {
+      uri: uri.replace(/\.$/, '.*'), // No URI ends with a dot, so this is a prefix.
+      user,
+      address,
+      session: Number(session) || session,
+      payload: withPayloads || undefined,
+    },
   })
   // Whoever comes from the page of something wants to see its messages.
-  const [wanted, setWanted] = useState(uri || user || session || address ? chosen : undefined)
+  const [wanted, setWanted] = useState(uri || user || session || address ? chosen() : undefined)
   const [recording, stop] = useRecording(wanted)
   const [paused, setPaused] = useState<Recording>()
   const isRunning = wanted !== undefined && recording.state !== 'ended'
@@ -45,6 +51,14 @@ export function TracePage() {
     event.preventDefault()
     setPaused(undefined)
     setWanted(chosen())
+  }
+
+  const togglePayloads = () => {
+    setPayload(!payload)
+    if (isRunning) {
+      setPaused(undefined)
+      setWanted(chosen(!payload))
+    }
   }
 
   return (
@@ -81,7 +95,7 @@ export function TracePage() {
           </button>
           {maySeePayloads && (
             <label>
-              <input type="checkbox" checked={payload} onChange={() => setPayload(!payload)} /> With payloads
+              <input type="checkbox" checked={payload} onChange={togglePayloads} /> With payloads
             </label>
           )}
         </div>
