@@ -1,5 +1,5 @@
-import { useRef, useState } from 'preact/hooks'
-import { ask, call } from '../api'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { ask, call, Refusal } from '../api'
 import { FRESH, LIVE, type Loaded, refresh, useLoad } from '../load'
 import type { InspectedTask, Payload, Task, TaskOutput, TaskStatus } from '../model'
 import { Act, Change, Opener } from '../parts/change'
@@ -13,7 +13,7 @@ import { conditionsOf, type TaskFilter, TaskRepair } from '../parts/task-repair'
 import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
 import { go, showing, to, useNoted } from '../route'
-import { capital, count, instant, when } from '../text'
+import { capital, count, counted, instant, when } from '../text'
 
 const STATES = ['waiting', 'running', 'completed', 'failed', 'canceled'] as const
 const ROWS = 50
@@ -86,12 +86,9 @@ function Search({ realm, totals }: Omit<RealmTotals, 'onChange'>) {
   const [owner, setOwner] = useNoted('owner')
   const [since, setSince] = useNoted('since')
   const [until, setUntil] = useNoted('until')
-  const [id, setId] = useState('')
   const [outcome, setOutcome] = useState('')
   const unread = state === 'unread'
   const filter = { procedure, state: unread ? '' : state, owner: usePause(owner), since, until, unread }
-  const open = (text: string) =>
-    /^[0-9a-f]{32}$/.test(text) ? go(to('realms', realm, 'tasks', text)) : setId(text)
   return (
     <Section title="Newest tasks">
       <div class="tools">
@@ -108,7 +105,7 @@ function Search({ realm, totals }: Omit<RealmTotals, 'onChange'>) {
           onChoose={setState}
         />
         <Text label="Owner" value={owner} onInput={setOwner} isOptional />
-        <Text label="Open by id" value={id} onInput={(text) => open(text.trim())} isOptional />
+        <OpenById realm={realm} />
       </div>
       <div class="tools">
         <Time label="Since" value={since} onInput={setSince} />
@@ -130,6 +127,48 @@ function Search({ realm, totals }: Omit<RealmTotals, 'onChange'>) {
       <TaskList realm={realm} filter={filter} />
     </Section>
   )
+}
+
+/** Opens a task by its id, or by the start of its id that the list shows. */
+function OpenById({ realm }: { realm: string }) {
+  const [text, setText] = useState('')
+  const start = usePause(text.trim().toLowerCase())
+  const found = useLoad(
+    async () => (/^[0-9a-f]{8,32}$/.test(start) ? idsStartingWith(realm, start) : undefined),
+    [realm, start],
+  )
+  const ids = found.value
+  useEffect(() => {
+    if (ids?.length === 1) {
+      go(to('realms', realm, 'tasks', ...ids))
+    }
+  }, [ids])
+  const outcome = ids && ids.length !== 1 && `${counted(ids.length, 'task')} with this id.`
+  return (
+    <Text
+      label="Open by id"
+      placeholder="8 or more characters"
+      hint={found.failure?.message ?? (outcome || '')}
+      value={text}
+      onInput={setText}
+      isOptional
+    />
+  )
+}
+
+/** Only the list can complete an id. */
+async function idsStartingWith(realm: string, start: string): Promise<string[]> {
+  if (start.length === 32) {
+    return [start]
+  }
+  const ids: string[] = []
+  let after: string | undefined
+  do {
+    const { tasks, next } = await call('realm.task.list', [realm], { after, limit: 1000 })
+    ids.push(...tasks.map(({ id }) => id).filter((id) => id.startsWith(start)))
+    after = next ?? undefined
+  } while (after && !ids.length)
+  return ids
 }
 
 function Procedures({ realm, totals, onChange }: RealmTotals) {
@@ -240,6 +279,15 @@ const isUnfinished = ({ state }: Task) => state === 'waiting' || state === 'runn
 const failureOf = ({ state, last_error, error }: Task): Task['last_error'] =>
   state === 'failed' || state === 'waiting' ? (last_error ?? error) : undefined
 
+/** The node leaves a finished task as it is, and returns it. */
+async function cancel(realm: string, id: string) {
+  const answer = await ask('realm.task.cancel', [realm, id])
+  if (answer.value.state !== 'canceled') {
+    throw new Refusal(409, 'finished', `the task has already ${answer.value.state}, so nothing was canceled`)
+  }
+  return answer
+}
+
 export function TaskPage({ realm, id }: { realm: string; id: string }) {
   const loaded = useLoad(() => call('realm.task.get', [realm, id]), [realm, id], LIVE)
   const seesPayloads = useMay('trace.payload')
@@ -271,9 +319,19 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
       <Heading text={`Task ${shortId(id)}`}>
         {!failure && repair}
         {loaded.value && isUnfinished(loaded.value) && (
-          <Act {...action} label="Cancel task" does="realm.task.cancel" title="Cancel this task?" isDanger>
-            <p>Its worker is interrupted. Work that is already done is not undone.</p>
-          </Act>
+          <Opener label="Cancel task" does="realm.task.cancel" isDanger>
+            {(close) => (
+              <Change
+                title="Cancel this task?"
+                verb="Cancel task"
+                isDanger
+                difference={<p>Its worker is interrupted. Work that is already done is not undone.</p>}
+                apply={() => cancel(realm, id)}
+                onDone={refresh}
+                close={close}
+              />
+            )}
+          </Opener>
         )}
         {loaded.value && !isUnfinished(loaded.value) && (
           <Act
