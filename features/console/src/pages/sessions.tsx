@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
-import { FRESH, useLoad } from '../load'
+import { FRESH, LIVE, useLoad } from '../load'
 import type { Inspection, ListedSession, Session, SessionRoute } from '../model'
 import { Change, Opener } from '../parts/change'
 import { Text } from '../parts/fields'
@@ -66,8 +66,8 @@ export function SessionList({ realm, user }: { realm: string; user?: string }) {
 }
 
 export function SessionPage({ realm, id }: { realm: string; id: string }) {
-  const session = useLoad(() => call('session.get', [realm, Number(id)]), [realm, id])
-  const inspection = useLoad(() => call('session.inspect', [realm, Number(id)]), [realm, id])
+  const session = useLoad(() => call('session.get', [realm, Number(id)]), [realm, id], LIVE)
+  const inspection = useLoad(() => call('session.inspect', [realm, Number(id)]), [realm, id], LIVE)
   return (
     <>
       <Heading text={session.value ? `Session of ${session.value.authid}` : 'Session'}>
@@ -126,11 +126,13 @@ function Details({
 }) {
   const { session: id, authid, authrole: _, authmethod, authprovider, transport, ...more } = session
   const { peer } = transport
+  // Anonymous and external users have no account.
+  const account = useLoad(() => call('user.get', [realm, authid]), [realm, authid])
   return (
     <>
       <Facts
         of={[
-          ['User', <a href={to('realms', realm, 'users', authid)}>{authid}</a>],
+          ['User', account.value ? <a href={to('realms', realm, 'users', authid)}>{authid}</a> : authid],
           ['Node', inspection?.node],
           [
             'Connected',
@@ -190,6 +192,7 @@ function Routes({
           { title: 'Match', isTight: true, cell: ({ match }) => match },
         ]}
         load={load}
+        version={sorted.map(({ id }) => id).join()}
         name={({ id }) => id}
         empty={`This session has no ${kind}.`}
       />

@@ -24,7 +24,7 @@ interface Listed<T> {
   name?: (row: T) => string | number
   empty: string
   /** Another one has the list loaded again. */
-  version?: number
+  version?: number | string
   /** Whether it is a part of a page, which may have other lists. */
   isInside?: boolean
   /** How often a list of changing numbers reloads itself. */
