@@ -79,9 +79,13 @@ export function duration(seconds: number): string {
   return `${Math.floor(seconds / size)} ${unit}`
 }
 
-/** What the node says, as a sentence; a URI or a key at its beginning stays as it is. */
+/** A first word before a verb is probably a name, such as that of the node in "b is down". */
+const NAME =
+  /^(?!(th(e|is|ese|ere)|its?|all|no|nothing|only|some) )[a-z]+ (can|cannot|did|may|and|[a-z]*[^s ]s) /
+
+/** What the node says, as a sentence; a name, a URI or a key at its beginning stays as it is. */
 export const sentence = (text: string) =>
-  `${text.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())}${/[.!?]$/.test(text) ? '' : '.'}`
+  `${/^[a-z]+ /.test(text) && !NAME.test(text) ? capital(text) : text}${/[.!?]$/.test(text) ? '' : '.'}`
 
 /** A value of any kind in a line. */
 export function plain(value: unknown): string {

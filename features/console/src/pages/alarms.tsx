@@ -152,11 +152,11 @@ const PAST: Column<PastAlarm>[] = [
   {
     title: 'Alarm',
     isWide: true,
-    cell: ({ name, text }) => (
+    cell: ({ name, subject, text }) => (
       <div class="words">
         <Advice text={sentence(text)} />
         <div class="quiet">
-          <code>{name}</code>
+          <code>{name}</code> · <Subject name={name} subject={subject} />
         </div>
       </div>
     ),

@@ -31,10 +31,10 @@ const COLUMNS: Column<AuditEntry>[] = [
   { title: 'User', cell: ({ who }) => <span class="words">{who?.name ?? who?.authid ?? '–'}</span> },
   {
     title: 'Action',
-    cell: ({ procedure = 'old files removed', number, error }) => (
+    cell: ({ procedure = 'old files removed', number, error, after }) => (
       <>
         <Uri of={procedure.replace(/^starling\./, '')} /> {number && `× ${number}`}{' '}
-        {error && <Tag state="error">{error}</Tag>}
+        {!!(error ?? after?.error) && <Tag state="error">{plain(error ?? after?.error)}</Tag>}
       </>
     ),
   },

@@ -6,7 +6,7 @@ import { FRESH, LIVE, useLoad } from '../load'
 import type { AddedWebhook, ConsumerView, WebhookAttempt } from '../model'
 import { Act, Change, changed, Force, Opener } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
-import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
+import { Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
@@ -104,6 +104,10 @@ export function Webhooks({ realm }: { realm: string }) {
   )
 }
 
+/** A webhook that an operator has paused waits "until it is resumed". */
+const hasPausedItself = ({ paused, isConnectorPaused, waits }: Webhook) =>
+  paused && !isConnectorPaused && !!waits && !waits.startsWith('until ')
+
 export function WebhookPage({ realm, name }: { realm: string; name: string }) {
   const webhook = useLoad(
     async () => present(await findWebhook(realm, name), `webhook “${name}”`),
@@ -119,7 +123,17 @@ export function WebhookPage({ realm, name }: { realm: string; name: string }) {
       <Of loaded={webhook}>
         {(value) => (
           <>
-            <ConsumerProblem realm={realm} of={value} onDone={webhook.reload} />
+            {hasPausedItself(value) ? (
+              <Problem
+                state="failed"
+                message={value.last_error ?? 'The endpoint responded with status 410.'}
+                about="The endpoint has asked for no more events, so the webhook has paused itself."
+              >
+                <PauseWebhook realm={realm} of={value} onDone={webhook.reload} />
+              </Problem>
+            ) : (
+              <ConsumerProblem realm={realm} of={value} onDone={webhook.reload} />
+            )}
             <Remarks of={value.waits && !value.paused ? [value.waits] : []} />
             <Facts
               of={[
