@@ -33,7 +33,7 @@ export async function inspect({ page, faults }, name) {
 }
 
 function tooWide() {
-  return [...globalThis.document.querySelectorAll('html, dialog')]
+  return [...globalThis.document.querySelectorAll('html, dialog, .table')]
     .filter((element) => element.scrollWidth > element.clientWidth)
     .map((element) => element.tagName);
 }

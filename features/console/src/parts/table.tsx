@@ -52,32 +52,36 @@ export function Table<T>({
     return empty && <p class="empty">{empty}</p>
   }
   return (
-    <table
-      class={
-        detail || columns.some(({ isWide }) => isWide) || columns.filter(({ isMinor }) => !isMinor).length > 2
-          ? 'stacked'
-          : ''
-      }
-      aria-busy={isBusy}
-    >
-      <thead>
-        <tr>
-          {detail && (
-            <th scope="col" class="expander">
-              <span class="unseen">Details</span>
-            </th>
-          )}
-          {columns.map((column) => (
-            <Title key={column.title} column={column} order={order} />
+    <div class="table">
+      <table
+        class={
+          detail ||
+          columns.some(({ isWide }) => isWide) ||
+          columns.filter(({ isMinor }) => !isMinor).length > 2
+            ? 'stacked'
+            : ''
+        }
+        aria-busy={isBusy}
+      >
+        <thead>
+          <tr>
+            {detail && (
+              <th scope="col" class="expander">
+                <span class="unseen">Details</span>
+              </th>
+            )}
+            {columns.map((column) => (
+              <Title key={column.title} column={column} order={order} />
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <Row key={keyOf(row)} columns={columns} row={row} detail={detail} />
           ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row) => (
-          <Row key={keyOf(row)} columns={columns} row={row} detail={detail} />
-        ))}
-      </tbody>
-    </table>
+        </tbody>
+      </table>
+    </div>
   )
 }
 
