@@ -45,10 +45,14 @@ function Edit({ bridge, onDone }: { bridge?: BridgeView; onDone: () => void }) {
 
 export function Bridges() {
   const [spans, setSpans] = useState<BridgeStatus[]>([])
-  /** The realm that is down or blocked, if there is one. */
+  /** A bridge is open only if all of its realms are. */
   const worst = ({ name }: BridgeView) => {
     const own = spans.filter(({ bridge }) => bridge === name)
-    return own.find(({ state }) => state === 'down' || state === 'blocked') ?? own[0]
+    return (
+      own.find(({ state }) => state === 'down' || state === 'blocked') ??
+      own.find(({ state }) => state !== 'open') ??
+      own[0]
+    )
   }
   const sum = ({ name }: BridgeView, key: 'pending' | 'rate' | 'lost') =>
     spans.filter(({ bridge }) => bridge === name).reduce((all, span) => all + (span[key] ?? 0), 0)

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { find, present } from '../few'
-import { LIVE, useLoad } from '../load'
+import { FRESH, LIVE, useLoad } from '../load'
 import type { KafkaStatus, KafkaView } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
@@ -22,18 +22,7 @@ const findRules = (id: string) => find<KafkaView>('kafka.list', [], 'id', id)
 
 const statuses = () => call('kafka.status')
 
-function State({ status }: { status: KafkaStatus | undefined }) {
-  if (!status || status.paused) {
-    return status && <Tag state="paused" />
-  }
-  if (!status.connections || !status.consumers) {
-    return <Tag state="blocked">{status.state}</Tag>
-  }
-  const isAway =
-    Object.values(status.connections).some((each) => typeof each === 'object' && each.away) ||
-    status.consumers.some(({ state }) => state === 'Kafka is away')
-  return isAway ? <Tag state="down">Kafka is unreachable</Tag> : <Tag state="running" />
-}
+const State = ({ status }: { status: KafkaStatus | undefined }) => status && <Tag state={status.state} />
 
 function Edit({ rules, onDone }: { rules?: KafkaView; onDone: () => void }) {
   const { realm } = useWho()
@@ -67,9 +56,18 @@ export function KafkaRules() {
       about="Rules for writing to and reading from Kafka."
       adder={(onDone) => <Edit onDone={onDone} />}
       of="rules"
+      seconds={FRESH}
       columns={[
         { title: 'Id', sort: 'id', cell: ({ id }: KafkaView) => <a href={to('kafka', id)}>{id}</a> },
-        { title: 'State', cell: (rules) => <State status={statusOf(rules)} /> },
+        {
+          title: 'State',
+          cell: (rules) => (
+            <>
+              <State status={statusOf(rules)} />
+              <div class="quiet words">{statusOf(rules)?.problem}</div>
+            </>
+          ),
+        },
         { title: 'Sent', isNumber: true, cell: (rules) => count(statusOf(rules)?.sent ?? 0) },
         {
           title: 'Received',
@@ -148,10 +146,11 @@ export function RulesPage({ id }: { id: string }) {
 function Status({ status }: { status: KafkaStatus }) {
   return (
     <>
-      <Remarks of={status.last_error ? [`the last error: ${status.last_error}`] : []} />
+      <Remarks of={status.problem ? [status.problem] : []} />
       <Facts
         of={[
           ['State', <State status={status} />],
+          ['Backlog', status.pending === null ? 'unknown' : count(status.pending)],
           ['Sent', count(status.sent ?? 0)],
           ['Not sent', <Count of={status.send_errors ?? 0} state="failed" />],
           ['Received', count(status.received ?? 0)],
@@ -160,6 +159,7 @@ function Status({ status }: { status: KafkaStatus }) {
             `Spool of ${name}`,
             typeof each === 'string' ? each : bytes(each.spool_bytes),
           ]),
+          ['Last error', status.last_error ?? undefined],
         ]}
       />
       <Table
