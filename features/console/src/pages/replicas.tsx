@@ -59,11 +59,12 @@ const SUBJECTS: Column<DataSubject>[] = [
   { title: 'Data', cell: ({ subject }) => subject },
   { title: 'Realm', cell: ({ realm }) => realm },
   { title: 'Items', isNumber: true, isMinor: true, cell: ({ items }) => count(items) },
-  { title: 'Copies', isNumber: true, isMinor: true, cell: ({ copies }) => copies },
+  { title: 'Reachable replicas', isNumber: true, cell: ({ replicas, copies }) => `${replicas} of ${copies}` },
   { title: 'State', cell: stateOf },
 ]
 
-function stateOf({ uncertain, under_replicated }: DataSubject) {
+function stateOf({ uncertain, unreachable, under_replicated }: DataSubject) {
+  if (unreachable) return <Tag state="lost">{count(unreachable)} unreachable</Tag>
   if (uncertain) return <Tag state="lost">may be incomplete</Tag>
   if (under_replicated) return <Tag state="at risk">{count(under_replicated)} under-replicated</Tag>
   return <Tag state="complete" />

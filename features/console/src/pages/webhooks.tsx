@@ -11,7 +11,7 @@ import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
 import { go, to } from '../route'
-import { count, moment } from '../text'
+import { count, moment, when } from '../text'
 import { backlogColumns, ConsumerProblem, ConsumerState, DeadLetterCount, nextAttempt } from './consumers'
 import { MATCHES, resource } from './grants'
 
@@ -44,6 +44,9 @@ async function webhooksOf(realm: string, search = WEBHOOK_PREFIX): Promise<Webho
     }
   })
 }
+
+const lastError = ({ last_error, last_error_at }: Webhook) =>
+  last_error && last_error_at ? `${when(Date.parse(last_error_at))}: ${last_error}` : last_error
 
 const findWebhook = async (realm: string, name: string) =>
   (await webhooksOf(realm, WEBHOOK_PREFIX + name)).find(({ webhook }) => webhook === name)
@@ -82,10 +85,10 @@ export function Webhooks({ realm }: { realm: string }) {
               { title: 'Topic', cell: ({ topic }) => <Uri of={topic} /> },
               {
                 title: 'Endpoint',
-                cell: ({ url, last_error }) => (
+                cell: (webhook) => (
                   <>
-                    <Uri of={url} />
-                    <div class="quiet words">{last_error}</div>
+                    <Uri of={webhook.url} />
+                    <div class="quiet words">{lastError(webhook)}</div>
                   </>
                 ),
               },
@@ -149,7 +152,7 @@ export function WebhookPage({ realm, name }: { realm: string; name: string }) {
                 ],
                 ['Next attempt', nextAttempt(value)],
                 ['Dead letters', <DeadLetterCount realm={realm} of={value} />],
-                ['Last error', value.last_error ?? '–'],
+                ['Last error', lastError(value) ?? '–'],
               ]}
             />
             {mayRead && <Attempts realm={realm} name={name} />}
