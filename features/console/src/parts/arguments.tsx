@@ -27,7 +27,7 @@ function parsed(label: string, text: string, expected: string, isValid: (value: 
 }
 
 const SECRET =
-  /pass(?!enger)|pwd|secret|token|ticket|credential|authorization|bearer|(api|access|private).?key/i
+  /passw|passphrase|pwd|secret|token|credential|authoriz|authentic|bearer|log.?in|(api|access|private).?key/i
 
 /** The address passes through the node after a login at an OpenID provider. */
 const SHARED_MAX = 2000
@@ -35,13 +35,16 @@ const SHARED_MAX = 2000
 const shared = (text: string) => (SECRET.test(text) || text.length > SHARED_MAX ? '' : text)
 
 /** Returns the fields, and a function that reads them. That function throws if one is invalid. */
-export function useArguments(description?: Description): [fields: ComponentChildren, read: () => Payload] {
+export function useArguments(
+  uri: string,
+  description?: Description,
+): [fields: ComponentChildren, read: () => Payload] {
   const properties = propertiesOf(description)
   const secrets = properties
     .filter(([name, { format, writeOnly }]) => SECRET.test(name) || format === 'password' || writeOnly)
     .map(([name]) => name)
   // In JSON, a secret can be a positional argument, which has no name to recognize it by.
-  const sharedJson = (text: string) => (secrets.length ? '' : shared(text))
+  const sharedJson = (text: string) => (secrets.length || SECRET.test(uri) ? '' : shared(text))
   const [args, setArgs] = useNoted('args', '', sharedJson)
   const [kwargs, setKwargs] = useNoted('kwargs', '', sharedJson)
   const [form, setForm] = useNoted('form', '', (text) => {
