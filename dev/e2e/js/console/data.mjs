@@ -108,7 +108,10 @@ export async function tryAsUser(night) {
   await night.choose('Audit log');
   await night.fill({ 'Search entries': 'try.call' });
   await until('both calls are listed', async () => (await night.rows()).length === 2);
-  assert.deepEqual((await night.rows()).map((row) => row.slice(2, 5)), ['till', 'otto'].map((user) => [ADMINISTRATOR, 'try.call', `com.shop.quote as ${user}`]));
+  assert.deepEqual((await night.rows()).map((row) => row.slice(2, 5)), [
+    [ADMINISTRATOR, 'try.call', 'com.shop.quote as till'],
+    [ADMINISTRATOR, 'try.call wamp.error.not_authorized', 'com.shop.quote as otto'],
+  ]);
   await night.expand('as otto');
   await inspect(night, 'audit');
   leave();
