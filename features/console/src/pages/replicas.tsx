@@ -33,7 +33,7 @@ export function Replicas() {
 }
 
 const NODES: Column<DataHolder>[] = [
-  { title: 'Node', cell: ({ name }) => name },
+  { title: 'Node', isTight: true, cell: ({ name }) => name },
   {
     title: 'State',
     isTight: true,
