@@ -64,6 +64,7 @@ def _realm(drivers: list[str]) -> dict[str, object]:
         'uri': REALM,
         'authmethods': methods,
         'relay_custom_attributes': ['x_note', 'x_consumer'],
+        'circuit_breakers': [{'uri': 'app.guarded.', 'match': 'prefix', 'failures': 2, 'open_time': '1h', 'min_timeout': '100ms'}],
         'sources': [{'usernames': 'all', 'authmethod': method} for method in methods],
         'oauth2_issuers': [{
             'issuer': _ISSUER, 'audiences': ['starling'], 'jwks': {'keys': [issuer_key]}, 'groups_claim': 'roles', 'role_mapping': {'staff': 'staff'},

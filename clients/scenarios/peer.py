@@ -114,6 +114,8 @@ class Peer:
                 self._outbox.put_nowait([YIELD, invocation, {}, [True]])
             case 'fail':
                 self._outbox.put_nowait([ERROR, INVOCATION, invocation, {}, 'app.error.refused', args])
+            case 'decline':
+                self._outbox.put_nowait([ERROR, INVOCATION, invocation, {}, 'wamp.error.unavailable'])
             case 'hang':
                 self._hanging[invocation] = registration['handle'], args
                 if self._is_released:

@@ -118,9 +118,11 @@ class Play:
                 return
             await asyncio.sleep(_POLL_INTERVAL)
 
+    async def step_load_policy(self, keys: Json) -> None:
+        await self._act('peer', 'call', {'procedure': 'starling.policy.load', 'args': [{'name': self._name, **keys}]})
+
     async def step_make_durable(self, keys: str | Json) -> None:
-        policy = {'name': self._name, 'durable': True, **({'uri': keys} if isinstance(keys, str) else keys)}
-        await self._act('peer', 'call', {'procedure': 'starling.policy.load', 'args': [policy]})
+        await self.step_load_policy({'durable': True, **({'uri': keys} if isinstance(keys, str) else keys)})
 
     async def step_newest_task(self, pattern: Json) -> None:
         while True:

@@ -363,6 +363,55 @@
     - peer.sees: {type: event, handle: orders, args: [2]}
     - peer.saw: {type: event, args: [1], times: 1}
 
+# Call policies. With `invoke: first`, the peer gets every call unless the policy chooses the client's own registration.
+
+- name: ejection
+  rules: [R9]
+  steps:
+    - load_policy: {uri: app.$play.work, eject: {failures: 3, time: 1h, max_time: 1h, min_timeout: 100ms}}
+    - peer.register: {handle: hang, procedure: app.$play.work, behavior: hang, invoke: first}
+    - connect: {}
+    - client.register: {handle: echo, procedure: app.$play.work, behavior: echo, invoke: first}
+    - client.call: {procedure: app.$play.work, args: [1], timeout: 0.3, expect: {error: {uri: wamp.error.timeout}}}
+    - client.call: {procedure: app.$play.work, args: [2], timeout: 0.3, until: {result: {value: 2}}}
+    - client.call: {procedure: app.$play.work, args: [3], expect: {result: {value: 3}}}
+
+- name: circuit_breaker
+  rules: [R9]
+  steps:
+    - peer.register: {handle: hang, procedure: app.guarded.$play, behavior: hang}
+    - connect: {}
+    - client.call: {procedure: app.guarded.$play, args: [1], timeout: 0.3, until: {error: {uri: wamp.error.unavailable, dispatched: 'no'}}}
+
+- name: waiting_call
+  rules: [R1, R9]
+  steps:
+    - load_policy: {uri: app.$play.work, wait: 5m}
+    - connect: {}
+    - client.call: {procedure: app.$play.work, args: [1], as: patient}
+    - client.call: {procedure: app.$play.work, args: [2], timeout: 0.3, until: {error: {uri: wamp.error.timeout, dispatched: 'no'}}}
+    - peer.register: {handle: echo, procedure: app.$play.work, behavior: echo}
+    - finish: {command: patient, expect: {result: {value: 1}}}
+
+- name: retry_by_policy
+  rules: [O1]
+  steps:
+    - load_policy: {uri: app.$play.work, retries: {attempts: 1}}
+    - peer.register: {handle: busy, procedure: app.$play.work, behavior: decline, invoke: first}
+    - connect: {}
+    - client.register: {handle: echo, procedure: app.$play.work, behavior: echo, invoke: first}
+    - client.call: {procedure: app.$play.work, args: [1], idempotent: true, expect: {result: {value: 1}}}
+    - peer.saw: {type: invoked, handle: busy, times: 1}
+
+- name: canary
+  rules: [O1]
+  steps:
+    - load_policy: {uri: app.$play.work, split: {label: version, weights: {v2: 100}}}
+    - peer.register: {handle: old, procedure: app.$play.work, behavior: fail, invoke: first}
+    - connect: {}
+    - client.register: {handle: new, procedure: app.$play.work, behavior: echo, invoke: first, options: {x_labels: {version: v2}}}
+    - client.call: {procedure: app.$play.work, args: [1], expect: {result: {value: 1}}}
+
 # Subscriptions and registrations
 
 - name: restoration

@@ -408,8 +408,8 @@ final class ScenarioDriver {
     if (command.is("idempotent")) {
       request = request.withIdempotent();
     }
-    if (command.fields().get("timeout") instanceof Long seconds) {
-      request = request.withTimeout(Duration.ofSeconds(seconds));
+    if (command.fields().get("timeout") instanceof Number seconds) {
+      request = request.withTimeout(Duration.ofMillis(Math.round(seconds.doubleValue() * 1000)));
     }
     if (command.is("disclose_me")) {
       request = request.withDiscloseMe();

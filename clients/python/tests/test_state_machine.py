@@ -161,6 +161,25 @@ def test_the_queue_is_bounded(limits):
     assert submit(world) == []
 
 
+@pytest.mark.parametrize(
+    ('starling', 'is_online', 'limit'),
+    [(True, True, 6), (True, False, 5), (False, True, 5)],
+    ids=['starling', 'offline', 'another router'],
+)
+def test_a_timeout_is_left_to_a_connected_starling(starling: bool, is_online: bool, limit: int) -> None:
+    world = connected(starling=starling)
+    world.wire.is_silent = True
+    outcomes = Outcomes()
+    deadline = world.now + limit
+    world.engine.requests.submit(CALL, [{}, 'uri', [1]], outcomes, repeatable=False, timeout=5)
+    if not is_online:
+        go_offline(world)
+    world.run(deadline - world.now - 0.01)
+    assert outcomes == []
+    world.run(0.02)
+    assert [(error.uri, error.dispatched) for error in outcomes] == [('wamp.error.timeout', 'unknown')]
+
+
 def test_a_sent_call_fails_when_the_time_for_resuming_is_over():
     world = connected()
     call = submit(world)

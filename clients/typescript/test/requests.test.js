@@ -223,7 +223,7 @@ test('a timeout applies to a queued call, and restarts with each progressive res
   const { world, app } = await start()
   await world.finish(
     app.register('ticks', async function* () {
-      for (const delay of [900, 900, 1100]) {
+      for (const delay of [900, 900, 2100]) {
         yield world.sleep(delay).then(() => delay)
       }
     }),
@@ -237,6 +237,43 @@ test('a timeout applies to a queued call, and restarts with each progressive res
   const queued = failure(app.call('echo', [], { timeout: 1000 }))
   await world.run(1001)
   assert.equal(summary(await queued), 'wamp.error.timeout no')
+})
+
+test("a timeout is left to Starling, and the client's own timer is a second later", async () => {
+  for (const [starling, limit] of [
+    [true, 6000],
+    [false, 5000],
+  ]) {
+    const { world, app, router } = await start({ starling })
+    const call = failure(app.call('hang', [], { timeout: 5000 }))
+    await world.run(limit - 1)
+    assert.equal(router.received('CANCEL').length, 0)
+    await world.run(100)
+    assert.equal(router.received('CANCEL').length, 1)
+    assert.equal(summary(await call), 'wamp.error.timeout unknown')
+  }
+})
+
+test("the router's timeout after a progressive result says that the call has run", async () => {
+  const { world, app, router } = await start()
+  router.procedures.set('stalls', (_, session, id) => {
+    router.send(session, [50, id, { progress: true }, [1]])
+    router.send(session, [8, 48, id, {}, 'wamp.error.timeout'])
+    return NO_ANSWER
+  })
+  const error = await world.finish(failure(collect(app.stream('stalls', [], { timeout: 5000 }))))
+  assert.equal(summary(error), 'wamp.error.timeout yes')
+})
+
+test('a sent call times out at its deadline if the connection is lost', async () => {
+  const { world, app } = await start()
+  let error
+  failure(app.call('hang', [], { timeout: 5000 })).then((thrown) => {
+    error = thrown
+  })
+  await world.goOffline()
+  await world.run(5001)
+  assert.equal(summary(error), 'wamp.error.timeout unknown')
 })
 
 test('results can be empty, several, keywords or a stream', async () => {

@@ -21,6 +21,9 @@ import type { Settings } from './settings.js'
 /** The router remembers a deduplication id for two minutes. The rest is a margin for the way there. */
 const DEDUPLICATION_WINDOW = 90_000
 
+/** How long after a call's deadline the router can still end it. */
+const TIMEOUT_GRACE = 1000
+
 /** A WebSocket has no event for an emptied buffer. */
 const BUSY_POLL_INTERVAL = 10
 
@@ -281,7 +284,9 @@ export class Outbox {
     if (answer[0] === ERROR) {
       const dispatched = request.isCall ? callOutcome(answer) : publicationOutcome(answer)
       const mayHaveRunBefore = dispatched === 'no' && request.wasLost
-      this.#fail(request, errorOf(answer, mayHaveRunBefore ? 'unknown' : dispatched))
+      const isTimeoutAfterProgress = request.hasProgress && answer[4] === TIMEOUT
+      const known = isTimeoutAfterProgress ? 'yes' : mayHaveRunBefore ? 'unknown' : dispatched
+      this.#fail(request, errorOf(answer, known))
       return
     }
     if (answer[0] === RESULT && answer[2].progress) {
@@ -295,12 +300,21 @@ export class Outbox {
 
   #restartTimeout(request: Request): void {
     const { timeout } = request.submission
-    if (timeout) {
-      request.stopTimeout?.()
-      request.stopTimeout = this.#settings.environment.after(timeout, () =>
-        this.#cancel(request, new RequestError(TIMEOUT, `No result after ${timeout} ms`, request.dispatched)),
-      )
+    if (!timeout) {
+      return
     }
+    const { environment } = this.#settings
+    const cancel = () =>
+      this.#cancel(request, new RequestError(TIMEOUT, `No result after ${timeout} ms`, request.dispatched))
+    request.stopTimeout?.()
+    request.stopTimeout = environment.after(timeout, () => {
+      // Starling counts its own timeouts against a callee, so its timer must expire first.
+      if (request.session?.isAttached && request.session.isStarling) {
+        request.stopTimeout = environment.after(TIMEOUT_GRACE, cancel)
+      } else {
+        cancel()
+      }
+    })
   }
 
   #cancel(request: Request, error: RequestError): void {

@@ -14,6 +14,8 @@ from .session import Session, encode
 _LIVE_STATE_OPTIONS = 'x_retained_stored', 'x_retained_remove', 'x_retained_revision'
 _DEDUPLICATION_WINDOW = 100.0
 """The router recognizes a publication's id for two minutes. The rest is a margin for the network."""
+_TIMEOUT_GRACE = 1.0
+"""How long after a call's deadline the router can still end it."""
 
 
 class Outcome(Protocol):
@@ -184,7 +186,16 @@ class Requests:
 
     def _restart_timeout(self, request: Request) -> None:
         if (timeout := request.timeout) is not None:
-            request.timeout_timer.set(self._host.call_later(timeout, lambda: self._expire(request, 'result', timeout)))
+            request.timeout_timer.set(self._host.call_later(timeout, lambda: self._on_deadline(request, timeout)))
+
+    def _on_deadline(self, request: Request, timeout: float) -> None:
+        """Starling counts its own timeouts against a callee, so its timer must expire first."""
+        expire = functools.partial(self._expire, request, 'result', timeout)
+        session = self._sent.get(request)
+        if session is not None and session.is_attached and 'x_realm_id' in session.details:
+            request.timeout_timer.set(self._host.call_later(_TIMEOUT_GRACE, expire))
+        else:
+            expire()
 
     def _enqueue(self, request: Request) -> None:
         self._queue[request] = None

@@ -42,6 +42,10 @@ class Session:
         self._acknowledged = 0
         self._unreported_bytes = 0
 
+    @property
+    def is_attached(self) -> bool:
+        return self._link is not None
+
     def has_extension(self, name: str) -> bool:
         return name in self.details.get('x_extensions', ())
 
