@@ -57,6 +57,15 @@ final class CallTimeouts {
     return most == 0 ? TIME_LIMIT_MAX : most;
   }
 
+  /** Returns whether less than 5% of a running time limit is left. */
+  boolean isAboutToExpire(PendingCall call) {
+    CallExtras extras = call.extrasIfAny();
+    return extras != null
+        && extras.isScheduled()
+        && extras.deadlineNanos() - loop.now()
+            < TimeUnit.MILLISECONDS.toNanos(limitMillis(call)) / 20;
+  }
+
   /** Starts a running time limit again, after a chunk or a progressive result. */
   void restart(PendingCall call) {
     CallExtras extras = call.extrasIfAny();

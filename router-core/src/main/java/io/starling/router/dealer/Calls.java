@@ -150,6 +150,11 @@ final class Calls {
     if (mode == CancelMode.KILL) {
       call.killed = true;
     } else {
+      if (call.callee != null && timeouts.isAboutToExpire(call)) {
+        // The caller's own timer has won the race, and the callee is just as slow.
+        invocationEnded(call, WampUris.TIMEOUT);
+        breakers.timedOut(call);
+      }
       finish(call, WampUris.CANCELED, "cancelled by the caller");
     }
     release(call, mode == CancelMode.SKIP ? null : mode);

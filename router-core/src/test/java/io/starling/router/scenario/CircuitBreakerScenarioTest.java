@@ -97,6 +97,28 @@ class CircuitBreakerScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void aCancellationCountsOnlyAtTheDeadline() {
+    register("B", "com.shop.pay", "");
+    cancelAfter(900);
+    cancelAfter(990);
+    assertThat(scenario().cluster().count(Counter.CIRCUIT_BREAKERS_OPENED)).isZero();
+    cancelAfter(990);
+    assertThat(scenario().cluster().count(Counter.CIRCUIT_BREAKERS_OPENED)).isEqualTo(1);
+  }
+
+  private void cancelAfter(int millis) {
+    play(
+        """
+        A -> [48, 1, {'timeout': 1000}, 'com.shop.pay']
+        B <- [68, *, *, *]
+        after %d ms
+        A -> [49, 1, {'mode': 'killnowait'}]
+        A <- [8, 48, 1, {}, 'wamp.error.canceled', ...]
+        """
+            .formatted(millis));
+  }
+
+  @Test
   void forwardedTimeoutsCount() {
     register("B", "com.shop.pay", "'forward_timeout': true");
     for (String invocation : List.of("$first", "$second")) {
