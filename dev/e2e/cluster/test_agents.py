@@ -7,6 +7,7 @@ import subprocess
 from e2e.python import asyncio_session as autobahn  # before anything else of Autobahn: it chooses the framework
 import pytest
 from test_cluster import answer, joined
+from harness.node import Node
 from harness.toolchain import java
 
 pytestmark = pytest.mark.usefixtures('applications')
@@ -38,6 +39,11 @@ def test_typescript_lists_and_calls_tools_of_another_node(url, version):
     assert found['tool']['description'] == 'Says it louder.'
     assert found['tool']['inputSchema']['required'] == ['text']
     assert found['result']['structuredContent'] == {'said': 'HELLO'}
+
+
+@pytest.mark.parametrize('version', ['2026-07-28', 'legacy'])
+def test_typescript_accepts_tools_with_unusual_schemas(nodes: dict[str, Node], url: str, version: str) -> None:
+    output('node', SUITES / 'js/agents/schemas.mjs', nodes['b'].url, url, version)
 
 
 @pytest.mark.long

@@ -36,10 +36,12 @@ final class Tools {
       told.put("title", description.title());
     }
     told.put("description", offer.purpose());
-    told.put("inputSchema", offer.argumentSchema());
-    Object result = description.result();
-    if (result != null && (takesAnyValue || isOfObjects(result))) {
-      told.put("outputSchema", result);
+    told.put("inputSchema", ToolSchemas.input(offer.argumentSchema()));
+    if (description.result() != null) {
+      Map<String, Object> output = ToolSchemas.output(description.result());
+      if (takesAnyValue || "object".equals(output.get("type"))) {
+        told.put("outputSchema", output);
+      }
     }
     if (!description.hints().isEmpty()) {
       told.put("annotations", description.hints());
@@ -48,10 +50,6 @@ final class Tools {
       told.put("_meta", Map.of(RpcMessage.ORIGIN, description.server()));
     }
     return told;
-  }
-
-  private static boolean isOfObjects(Object schema) {
-    return schema instanceof Map<?, ?> map && "object".equals(map.get("type"));
   }
 
   /** Validates a request's arguments, and passes them to {@code action} if they are valid. */
