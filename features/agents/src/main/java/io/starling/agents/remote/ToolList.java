@@ -19,6 +19,9 @@ final class ToolList {
 
   private static final Logger LOG = LoggerFactory.getLogger(ToolList.class);
 
+  /** A server that filters its tools can have some pages without any. */
+  private static final int EMPTY_PAGES_MAX = 50;
+
   private final String server;
   private final ToolServerSettings settings;
   private final McpClient client;
@@ -33,11 +36,12 @@ final class ToolList {
    * Returns the tools by their procedures.
    *
    * @param limit of all parts: there may be no end
-   * @throws ServerFailure when the server does not tell them, or has too many
+   * @throws ServerFailure when the server does not tell them, has too many, or its list never ends
    */
   Map<Uri, RemoteTool> read(TimeLimit limit) throws InterruptedException {
     Map<Uri, RemoteTool> found = new LinkedHashMap<>();
     Object cursor = null;
+    int emptyPages = 0;
     do {
       Map<String, ?> params = cursor == null ? Map.of() : Map.of("cursor", cursor);
       Map<String, @Nullable Object> page =
@@ -45,8 +49,16 @@ final class ToolList {
       if (!(page.get("tools") instanceof List<?> list)) {
         throw ServerFailure.away("the server's response has no list of tools");
       }
+      int before = found.size();
       list.forEach(each -> add(found, Untyped.dict(each)));
-      cursor = page.get("nextCursor");
+      Object next = page.get("nextCursor");
+      if (next != null
+          && found.size() == before
+          && (next.equals(cursor) || ++emptyPages > EMPTY_PAGES_MAX)) {
+        throw ServerFailure.away(
+            "the server's list of tools does not end: its nextCursor leads to no new tools");
+      }
+      cursor = next;
       if (found.size() > settings.tools()) {
         throw ServerFailure.away(
             "the server has more than "
