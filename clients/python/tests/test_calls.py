@@ -22,6 +22,7 @@ from starling_wamp import (
     WampError,
     logins,
 )
+from starling_wamp.testing import Node
 
 VALUES = [2**31, 2**32, 2**53, -(2**63), 3.0, 12345678.5, 0.0005, b'\0\xff', None, [], {}, 'a\0b', 'Grüße 🐦', True]
 URLS = {
@@ -58,6 +59,11 @@ async def test_an_untrusted_certificate_is_refused(starling_node):
     assert 'CERTIFICATE_VERIFY_FAILED' in app.state.error.message
     entering.cancel()
     await asyncio.wait([entering])
+
+
+def test_commands_ignore_the_login_of_the_shell(starling_node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv('STARLING_AUTHID', 'root')
+    assert 'realm1' in starling_node.run('realm', 'list')
 
 
 async def test_connect_timeout(starling):

@@ -49,6 +49,9 @@ const realms = [
   },
 ]
 
+// A developer's shell can be set up for another cluster.
+Object.assign(process.env, { STARLING_AUTHID: 'root', STARLING__NODE__NAME: 'production' })
+
 let node
 before(async () => {
   node = await startNode({
@@ -63,6 +66,11 @@ async function connect(t, options) {
   t.after(() => app.close())
   return app
 }
+
+test("the node and its commands ignore the shell's settings", async () => {
+  const { stdout } = await node.run('status')
+  assert.doesNotMatch(stdout, /production/)
+})
 
 test('trap 17: ids and values cross between all serializers and transports', async (t) => {
   const values = [2 ** 31, 2 ** 32, 2 ** 53, 12345678.5, 0.0005, null, [], 'a\0ü', Uint8Array.of(0, 255)]

@@ -45,7 +45,9 @@ class Node:
         with contextlib.ExitStack() as cleanup:
             self._folder = pathlib.Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix='starling-')))
             with (self._folder / 'log.txt').open('wb') as log:
-                process = subprocess.Popen(self._arguments(), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+                process = subprocess.Popen(
+                    self._arguments(), env=_isolated_environment(), stdin=subprocess.DEVNULL, stdout=log, stderr=log
+                )
             cleanup.callback(process.wait)
             cleanup.callback(process.kill)
             self._await_readiness(process)
@@ -59,7 +61,9 @@ class Node:
         """Runs an administrative command of `starling` against the node, and returns its output."""
         target = f'--url=ws://{self.listeners["admin-http"]}/ws', f'--data-dir={self._folder}/data'
         command = [self._command, *arguments, *target]
-        done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        done = subprocess.run(
+            command, env=_isolated_environment(), stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
+        )
         if done.returncode != 0:
             raise RuntimeError(f'starling {" ".join(arguments)} failed: {done.stderr}')
         return done.stdout
@@ -151,6 +155,15 @@ class Proxy:
                     target.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, True)
                     self._threads.append(threading.Thread(target=_copy, args=(source, target), daemon=True))
                     self._threads[-1].start()
+
+
+def _isolated_environment() -> dict[str, str]:
+    """Omits the variables that configure another node, or name another router or login."""
+    return {
+        name: value
+        for name, value in os.environ.items()
+        if name == 'STARLING_JAVA_OPTS' or not name.startswith('STARLING_')
+    }
 
 
 def _copy(source: socket.socket, target: socket.socket) -> None:

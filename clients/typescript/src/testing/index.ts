@@ -9,7 +9,7 @@ import { promisify } from 'node:util'
 import { type Client, type ClientOptions, createClient, type Dictionary } from '@starling-wamp/client'
 import { milliseconds } from '../duration.js'
 import type { Duration } from '../types.js'
-import { NodeProcess } from './process.js'
+import { isolatedEnvironment, NodeProcess } from './process.js'
 import { FaultProxy } from './proxy.js'
 
 export interface TestNodeOptions<Time extends Duration = number> {
@@ -114,7 +114,8 @@ export async function startNode(options: TestNodeOptions<Duration> = {}): Promis
     },
     run(...line) {
       const target = [`--url=ws://${node.address('admin-http')}/ws`, `--data-dir=${dataDir}`]
-      const running = promisify(execFile)(command, [...line, ...target], { maxBuffer: Infinity })
+      const env = isolatedEnvironment()
+      const running = promisify(execFile)(command, [...line, ...target], { env, maxBuffer: Infinity })
       running.child.stdin?.end()
       return running
     },

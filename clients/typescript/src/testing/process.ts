@@ -7,6 +7,12 @@ import { setTimeout as delay } from 'node:timers/promises'
 const POLL_INTERVAL = 50
 const LOG_TAIL_LENGTH = 8000
 
+/** Returns the environment without the variables that configure another node, or name another router or login. */
+export function isolatedEnvironment(): Record<string, string | undefined> {
+  const entries = Object.entries(process.env)
+  return Object.fromEntries(entries.filter(([name]) => !/^STARLING_(?!JAVA_OPTS$)/.test(name)))
+}
+
 /** One run of `starling start`. It is killed at the latest when this process exits. */
 export class NodeProcess {
   /** The end of the node's output. */
@@ -22,7 +28,7 @@ export class NodeProcess {
 
   private constructor(command: string, args: string[], directory: string, onLog?: (line: string) => void) {
     // A test is over before the optimizing compiler pays off.
-    const env = { STARLING_JAVA_OPTS: '-XX:TieredStopAtLevel=1', ...process.env }
+    const env = { STARLING_JAVA_OPTS: '-XX:TieredStopAtLevel=1', ...isolatedEnvironment() }
     const child = spawn(command, args, { cwd: directory, env, stdio: ['ignore', 'pipe', 'pipe'] })
     const kill = () => child.kill('SIGKILL')
     process.on('exit', kill)

@@ -89,6 +89,34 @@ class StarlingProcessIT {
   }
 
   @Test
+  @LongTier
+  void theNodeAndItsCommandsIgnoreTheSettingsOfTheShell() throws Exception {
+    Path program =
+        Files.writeString(
+            directory.resolve("Main.java"),
+            """
+            void main() {
+              try (var node = io.starling.testkit.StarlingProcess.builder().start()) {
+                IO.println(node.run("realm", "list"));
+              }
+            }
+            """);
+    String java = ProcessHandle.current().info().command().orElseThrow();
+    ProcessBuilder test =
+        new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), program.toString());
+    test.environment().put("STARLING_HOME", System.getProperty("starling.tree"));
+    test.environment().put("STARLING_AUTHID", "root");
+    test.environment().put("STARLING__REALMS", "[{uri: production}]");
+
+    Process process = test.redirectErrorStream(true).start();
+
+    assertThat(process.inputReader().readAllAsString())
+        .contains("realm1")
+        .doesNotContain("production");
+    assertThat(process.waitFor()).isZero();
+  }
+
+  @Test
   void aMissingProgramNamesTheRemedy() {
     assertThatThrownBy(builder.home(directory)::start).hasMessageContaining("Set STARLING_HOME");
   }

@@ -37,6 +37,7 @@ public final class StarlingProcess implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final String READY_FILE = "ready.json";
   private static final String LOG_FILE = "node.log";
+  private static final String JAVA_OPTIONS = "STARLING_JAVA_OPTS";
   private static final String CONFIGURATION =
       """
       listeners:
@@ -217,8 +218,13 @@ public final class StarlingProcess implements AutoCloseable {
     ProcessBuilder command = new ProcessBuilder(program);
     command.command().addAll(arguments);
     command.command().add("--data-dir=" + directory.resolve("data"));
+    // The shell's variables configure another node, or name another router or login.
+    command
+        .environment()
+        .keySet()
+        .removeIf(name -> name.startsWith("STARLING_") && !name.equals(JAVA_OPTIONS));
     // A test is over before the optimizing compiler pays off.
-    command.environment().putIfAbsent("STARLING_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    command.environment().putIfAbsent(JAVA_OPTIONS, "-XX:TieredStopAtLevel=1");
     return command;
   }
 
