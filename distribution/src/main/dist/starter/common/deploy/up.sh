@@ -4,6 +4,7 @@
 # To discard data that realm.yaml drops, such as a history with events, run: sh deploy/up.sh --force
 set -eu
 cd "$(dirname "$0")"
+unset STARLING_AUTHID STARLING_SECRET_FILE # Compose would prefer the shell's login to the one in .env.
 starling() { docker compose exec -T node1 starling "$@" --timeout=2m; }
 random() { head -c 32 /dev/urandom | base64; }
 sql() { psql -qX -v ON_ERROR_STOP=1 "$@" "$PRODUCTION_DATABASE_URL"; } # @POSTGRES@
