@@ -17,7 +17,7 @@ import { Shopper } from './shopper.mjs'
 
 const STARTED = 'Ctrl-C stops everything.\nThe service is ready.'
 const OUTER_PROXY = '127.0.0.2'
-const insertion = message => `INSERT INTO messages (author, text) SELECT id, '${message}' FROM \\"user\\"`
+const insertion = message => `INSERT INTO messages (author, text) SELECT id, '${message}' FROM \\"user\\" WHERE id <> 'ada'`
 
 async function init(t, options = '', variables = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'shop '))
@@ -98,6 +98,8 @@ async function inDevelopment(t) {
     await developer.sees('Log out')
     await developer.page.close()
     await run(`(set -e\n${read('README.md').match(/commands find the running node:\n\n((?: {4}.*\n)+)/)[1]})`)
+    const removed = await run(`psql "$(cat data/database-url)" -c "DELETE FROM messages WHERE author = 'ada'"`)
+    assert.match(removed, /DELETE 1/)
   })
 
   const { ann, list } = await followCustomers(t, site)
@@ -238,7 +240,7 @@ test('customers', { concurrency: true }, t => Promise.all([t.test('in developmen
 
 for (const language of ['typescript', 'python']) {
   test(`a project in ${language} passes its test`, async t => {
-    const { run } = await init(t, `--language ${language}`)
+    const { run } = await init(t, `--language ${language}`, { STARLING_AUTHID: 'root' })
     assert.match(await run('npm test'), /pass 1\n/)
   })
 }

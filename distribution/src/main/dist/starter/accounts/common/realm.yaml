@@ -17,7 +17,7 @@ groups: # Groups whose names start with team- are kept even if they are not list
   - {name: services}
 users: # Unlisted users are kept. The passwords on this machine are in dev/passwords.yaml.
   - {username: accounts}
-  - {username: ada, groups: [people]} # For `starling why`, and for tests without a database.
+  - {username: ada, groups: [people]} # For commands and tests on this machine.
   - {username: service, groups: [services]}
   - {username: database} # The outbox runs as this user.
 grants:

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { startNode } from '@starling-wamp/client/testing'
 import dotenv from 'dotenv'
-import { createAccountServer } from './accounts' // @ACCOUNTS@
+import { createAccountServer, sampleCustomer } from './accounts' // @ACCOUNTS@
 import { openDatabase } from './database' // @POSTGRES@
 import { generate } from './generate'
 import { providePostgres } from './postgres' // @ACCOUNTS@
@@ -57,6 +57,7 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
     await node.run('apply', 'realm.yaml') // Creates the sample users with their groups.
     await node.run('apply', 'dev/passwords.yaml')
     await accounts.start({ APP_URL: node.url, DATABASE_URL: database.url }) // schema.sql needs its tables. // @ACCOUNTS@
+    await database.execute(sampleCustomer) // @ACCOUNTS@
     await load()
 
     const [command, ...args] = prepareService()

@@ -9,6 +9,10 @@ const SECRETS = {
   BETTER_AUTH_SECRET: 'gbkVzyDX8m+Fa6JaatnWPVU0UyMwbjWD7LpUkBiYwTw=',
 }
 
+/** A message's author must be a customer. This row lets the realm's user ada post, and has no password. */
+export const sampleCustomer = `INSERT INTO "user" (id, name, email, "emailVerified", "createdAt", "updatedAt")
+  VALUES ('ada', 'ada', 'ada@example.invalid', false, now(), now()) ON CONFLICT DO NOTHING`
+
 const accountsPort = (pagePort: number) => pagePort + 200
 export const accountsOrigin = (pagePort: number) => `http://127.0.0.1:${accountsPort(pagePort)}`
 

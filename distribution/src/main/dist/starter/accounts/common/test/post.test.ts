@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { watchMap } from '@starling-wamp/client'
+import { password as passwordLogin, watchMap } from '@starling-wamp/client'
 import { type Message, post, sendMail } from '../api'
 import { port, startBackend } from '../dev/backend'
 
@@ -49,4 +49,9 @@ test('a customer signs up, posts, and leaves with their messages', { timeout: 30
   // A deleted customer's last token is valid for a moment, but the database refuses their message.
   const late = await node.connect({ realm: 'app', token: other.token })
   await assert.rejects(post.call(late, { id: '2', text: 'Back' }), { args: ['the procedure failed'] })
+
+  // The sample user needs no sign-up.
+  const ada = await node.connect({ realm: 'app', login: passwordLogin('ada', password) })
+  await post.call(ada, { id: '1', text: 'Hi' })
+  await until(() => [...list.values.values()].some(({ author }) => author === 'ada'))
 })
