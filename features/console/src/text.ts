@@ -80,8 +80,7 @@ export function duration(seconds: number): string {
 }
 
 /** A first word before a verb is probably a name, such as that of the node in "b is down". */
-const NAME =
-  /^(?!(th(e|is|ese|ere)|its?|all|no|nothing|only|some) )[a-z]+ (can|cannot|did|may|and|[a-z]*[^s ]s) /
+const NAME = /^(?!(this|there|it|nothing) )[a-z]+ (is|was|has|does|did|may|can|cannot|runs|holds|stores) /
 
 /** What the node says, as a sentence; a name, a URI or a key at its beginning stays as it is. */
 export const sentence = (text: string) =>
