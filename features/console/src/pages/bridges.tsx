@@ -10,7 +10,7 @@ import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { Uri } from '../parts/uri'
 import { useWho } from '../rights'
 import { go, to } from '../route'
-import { count, instant, plain, rate } from '../text'
+import { count, counted, instant, plain, rate } from '../text'
 
 const example = (realm: string) => ({
   name: 'centre',
@@ -79,7 +79,15 @@ export function Bridges() {
           isMinor: true,
           cell: ({ urls }) => <Uri of={plain(urls)} />,
         },
-        { title: 'State', cell: (bridge) => <Tag state={worst(bridge)?.state ?? 'new'} /> },
+        {
+          title: 'State',
+          cell: (bridge) => (
+            <>
+              <Tag state={worst(bridge)?.state ?? 'new'} />
+              <div class="quiet words">{worst(bridge)?.problem}</div>
+            </>
+          ),
+        },
         { title: 'Backlog', isNumber: true, cell: (bridge) => count(sum(bridge, 'pending')) },
         { title: 'Per second', isNumber: true, cell: (bridge) => rate(sum(bridge, 'rate')) },
         { title: 'Lost', isNumber: true, cell: (bridge) => <Count of={sum(bridge, 'lost')} state="lost" /> },
@@ -146,7 +154,8 @@ export function BridgePage({ name }: { name: string }) {
 }
 
 const crossed = (traffic: BridgeTraffic | undefined) =>
-  traffic && `${count(traffic.events)} events, ${count(traffic.calls)} calls, ${count(traffic.lost)} lost`
+  traffic &&
+  `${counted(traffic.events, 'event')}, ${counted(traffic.calls, 'call')}, ${count(traffic.lost)} lost`
 
 function Crossing({ span }: { span: BridgeStatus }) {
   const refused = Object.entries(span.refused ?? {}).map(([what, why]) => `refused: ${what}: ${why}`)

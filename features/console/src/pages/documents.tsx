@@ -31,7 +31,7 @@ interface Place {
 /** The table has room for this many of a status's fields. The document's page shows all. */
 const COLUMNS_MAX = 6
 
-const PROBLEMS = ['problem', 'last_error']
+const PROBLEMS = ['problem', 'error', 'last_error']
 /** These repeat `pending` and `lost`. */
 const SYNONYMS = ['waiting', 'dropped']
 const PREFERRED = ['pending', 'rate']
@@ -42,8 +42,9 @@ const REPAIRS = new Map([['postgres', FailedRows]])
 const failedRows = ({ failed }: Fields) => (typeof failed === 'number' ? failed : undefined)
 
 function State({ of: status }: { of: Fields }) {
-  const { state, paused, problem } = status
-  const text = String(state ?? (paused ? 'paused' : problem ? 'blocked' : 'active'))
+  const { state, paused, problem, error } = status
+  // Without a state from the node, nothing shows that the document works.
+  const text = String(state ?? (paused ? 'paused' : problem ? 'blocked' : error ? 'error' : 'loaded'))
   const failed = failedRows(status)
   return failed ? (
     <>
@@ -140,7 +141,7 @@ function columns(rows: Fields[], { kind, path }: Place): Column<Fields>[] {
       cell: (row) => (
         <>
           <State of={row} />
-          {!!row.problem && <div class="quiet words">{plain(row.problem)}</div>}
+          {!!(row.problem ?? row.error) && <div class="quiet words">{plain(row.problem ?? row.error)}</div>}
         </>
       ),
     },
@@ -205,7 +206,7 @@ function One({ name, ...place }: Place & { name: string }) {
             <Remarks
               of={PROBLEMS.filter((key) => row[key]).map((key) => `${labelOf(key)}: ${plain(row[key])}`)}
             />
-            {Repair && <Repair name={name} total={failedRows(row)} />}
+            {Repair && (!row.problem || !!failedRows(row)) && <Repair name={name} total={failedRows(row)} />}
             <Facts
               of={[
                 ['State', <State of={row} />],
