@@ -440,6 +440,7 @@ log:
 metrics:
   enabled: true
   require-login: false                 # true: only for administrators and observers
+  procedures: []                       # with their own metrics, like [{uri: com.shop., match: prefix}]
 
 events:                                # of topics with durable: true, see docs/durable-events.md
   queue-size: 64MiB                    # memory for events that wait for the disk

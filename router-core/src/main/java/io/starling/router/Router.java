@@ -1,5 +1,7 @@
 package io.starling.router;
 
+import io.starling.router.diagnostics.traffic.MeasuredProcedures;
+import io.starling.router.diagnostics.traffic.ProcedureSelection;
 import io.starling.router.diagnostics.traffic.SlowCalls;
 import io.starling.router.heap.NodeMemory;
 import io.starling.router.heap.RemoteRouteMemory;
@@ -89,6 +91,7 @@ public final class Router {
   private final ConcurrentMap<Uri, Realm> realms = new ConcurrentHashMap<>();
   private final WallClock wallClock = new WallClock();
   private final SlowCalls slowCalls = new SlowCalls();
+  private volatile List<ProcedureSelection> selections = List.of();
   private final Observers observers = new Observers();
   private final Parties addresses = new Parties();
   private final OtherNodes otherNodes = new OtherNodes(realms::values);
@@ -206,6 +209,17 @@ public final class Router {
   /** Says from which time on calls are told of in the log; zero for none. From any thread. */
   public void logSlowCalls(Duration from) {
     slowCalls.setLeast(from);
+  }
+
+  /** Selects the procedures that have their own metrics; from any thread. */
+  public synchronized void measure(List<ProcedureSelection> procedures) {
+    selections = procedures;
+    forEachMeasured((realm, measured) -> measured.select(realm, procedures));
+  }
+
+  /** Visits the realms with the counts of their selected procedures. */
+  public void forEachMeasured(BiConsumer<Uri, MeasuredProcedures> visitor) {
+    realms.forEach((uri, realm) -> visitor.accept(uri, realm.measured()));
   }
 
   /** Says what other nodes and administrators are told of refused logins; from any thread. */
@@ -331,6 +345,7 @@ public final class Router {
             this::routingKey,
             loops.size(),
             now);
+    made.measured().select(uri, selections);
     realms.put(uri, made);
     routes.opened(made.clusterName());
     if (!routes.nodes().isEmpty()) {

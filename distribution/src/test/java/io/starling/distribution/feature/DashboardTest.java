@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.documents.json.Json;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
 import io.starling.node.config.FeatureSettings;
+import io.starling.node.monitoring.ProcedureMetrics;
 import io.starling.settings.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,13 +63,9 @@ class DashboardTest {
   void everyFeatureHasARowWithItsMetrics() throws IOException {
     List<String> rows = new ArrayList<>();
     for (FeatureProvider<?> feature : Schema.defaults(FeatureSettings.class).sections().keySet()) {
-      List<String> panels = new ArrayList<>();
-      feature
-          .metrics()
-          .all()
-          .forEach(metric -> panels.add(panel(metric, panels.size(), rows.size())));
-      rows.add(ROW.formatted(Json.write(feature.name()), rows.size(), String.join(",\n", panels)));
+      rows.add(row(feature.name(), feature.metrics(), rows.size()));
     }
+    rows.add(row("procedures", ProcedureMetrics.METRICS, rows.size()));
     String wanted = DASHBOARD.formatted(SOURCE, String.join(",\n", rows));
     if ("write".equals(System.getProperty("page"))) {
       Files.writeString(FILE, wanted);
@@ -76,6 +74,12 @@ class DashboardTest {
     assertThat(Json.read(Files.readString(FILE)))
         .as("rewrite it with -Dpage=write")
         .isEqualTo(Json.read(wanted));
+  }
+
+  private static String row(String title, Metrics metrics, int row) {
+    List<String> panels = new ArrayList<>();
+    metrics.all().forEach(metric -> panels.add(panel(metric, panels.size(), row)));
+    return ROW.formatted(Json.write(title), row, String.join(",\n", panels));
   }
 
   private static String panel(Metric metric, int index, int row) {

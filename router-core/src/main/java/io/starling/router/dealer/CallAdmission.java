@@ -264,7 +264,7 @@ final class CallAdmission {
   }
 
   private void refuse(Participant caller, Call request, Error refusal) {
-    calls.ended().addUntimed(caller, refusal.error());
+    calls.ended().addRefused(caller, request.procedure(), refusal.error());
     caller.ended(request.request(), request.options());
     caller.peer.refuse(calls.realm(), request, refusal);
   }

@@ -73,7 +73,7 @@ final class Calls {
     this.rules = rules;
     this.procedures = procedures;
     this.callees = callees;
-    this.ended = new EndedCalls(loop, rules);
+    this.ended = new EndedCalls(loop, rules, procedures.measured());
     this.timeouts = new CallTimeouts(loop, rules);
     this.chunks = new CallChunks(this, rules, callees);
     this.attempts = new BondyAttempts(this, rules, procedures.bondyOptions, lookup);

@@ -1,5 +1,6 @@
 package io.starling.router.dealer;
 
+import io.starling.router.diagnostics.traffic.MeasuredProcedures;
 import io.starling.router.diagnostics.traffic.SlowCalls.SlowCall;
 import io.starling.router.diagnostics.traffic.Traffic;
 import io.starling.router.loop.Loop;
@@ -9,6 +10,7 @@ import io.starling.router.port.Principal;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.uri.Uri;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts what has become of calls: how long they took, which errors callers got, and which calls
@@ -22,9 +24,11 @@ final class EndedCalls {
 
   private final Loop loop;
   private final Rules rules;
+  private final MeasuredProcedures measured;
   private final CallTimes times = new CallTimes();
 
-  EndedCalls(Loop loop, Rules rules) {
+  EndedCalls(Loop loop, Rules rules, MeasuredProcedures measured) {
+    this.measured = measured;
     this.loop = loop;
     this.rules = rules;
   }
@@ -33,7 +37,15 @@ final class EndedCalls {
     return times;
   }
 
-  /** Adds the error of a call that was never open, or whose time was counted with its answer. */
+  /** Adds a call that was never open. */
+  void addRefused(Participant caller, Uri procedure, Uri error) {
+    addUntimed(caller, error);
+    if (measured.isSelected(procedure)) {
+      measured.countsOf(procedure, null).add(true);
+    }
+  }
+
+  /** Adds the error of a call whose time is not counted here. */
   void addUntimed(Participant caller, Uri error) {
     loop.counters().addCallError(error);
     caller.peer.callFailed();
@@ -67,9 +79,26 @@ final class EndedCalls {
     if (call.callee != null) {
       addToCaller(call, outcome, time);
     }
+    if (measured.isSelected(call.procedure)) {
+      addToProcedure(call, outcome, time);
+    }
     if (loop.slowCalls().isSlow(time)) {
       tell(call, time, ofCallee);
     }
+  }
+
+  private void addToProcedure(PendingCall call, Outcome outcome, long time) {
+    MeasuredProcedures.Counts counts = measured.countsOf(call.procedure, servedAs(call));
+    counts.add(outcome == Outcome.ERROR);
+    counts.times().add(time);
+  }
+
+  /** Only a policy opens a call of a procedure that has no registration and is not built in. */
+  private static @Nullable Uri servedAs(PendingCall call) {
+    if (call.callee != null) {
+      return call.callee.uri;
+    }
+    return call.policy() == null ? call.procedure : null;
   }
 
   /** Anonymous sessions count as one user, because each of them has a name of its own. */

@@ -1,5 +1,6 @@
 package io.starling.router.dealer;
 
+import io.starling.router.diagnostics.traffic.MeasuredProcedures;
 import io.starling.router.heap.Lease;
 import io.starling.router.heap.RemoteRouteMemory;
 import io.starling.router.heap.UserShares;
@@ -105,6 +106,8 @@ public final class Procedures {
 
   final BondyOptions bondyOptions = new BondyOptions();
 
+  private final MeasuredProcedures measured = new MeasuredProcedures();
+
   private volatile Snapshot snapshot = Snapshot.EMPTY;
 
   /**
@@ -125,6 +128,11 @@ public final class Procedures {
     this.nodes = nodes;
     this.memory = memory;
     this.orders = new Stamps(nodes);
+  }
+
+  /** Returns the counts of the procedures that have their own metrics. */
+  public MeasuredProcedures measured() {
+    return measured;
   }
 
   /** Does something that shall have one order with all other changes of the realm. */

@@ -6,6 +6,7 @@ import io.starling.router.broker.Outages;
 import io.starling.router.broker.Topics;
 import io.starling.router.dealer.Dealer;
 import io.starling.router.dealer.Procedures;
+import io.starling.router.diagnostics.traffic.MeasuredProcedures;
 import io.starling.router.heap.RemoteRouteMemory;
 import io.starling.router.history.Histories;
 import io.starling.router.history.api.EventHistory;
@@ -329,6 +330,11 @@ public final class Realm {
       }
     }
     return all;
+  }
+
+  /** See {@link Procedures#measured}. */
+  public MeasuredProcedures measured() {
+    return procedures.measured();
   }
 
   /** Returns the times of calls, for each loop that has had sessions; from any thread. */

@@ -19,6 +19,7 @@ import io.starling.node.monitoring.Alarm;
 import io.starling.node.monitoring.Alarms;
 import io.starling.node.monitoring.CallMetrics;
 import io.starling.node.monitoring.MetricNames;
+import io.starling.node.monitoring.ProcedureMetrics;
 import io.starling.node.monitoring.ResourceMonitor;
 import io.starling.node.monitoring.Samples;
 import io.starling.node.storage.Administration;
@@ -88,6 +89,7 @@ final class NodeMetrics {
   synchronized String write(Samples all) {
     all.gauge("build", "Always 1, with the version as a label.", 1, "version", version);
     addRouter(all, router);
+    router.forEachMeasured((realm, procedures) -> ProcedureMetrics.addTo(all, realm, procedures));
     Map<Uri, List<CallTimes>> times = new HashMap<>();
     router.forEachCallTimes(times::put);
     MetricSnapshots.Builder snapshots = MetricSnapshots.builder();

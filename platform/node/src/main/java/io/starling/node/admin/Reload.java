@@ -135,6 +135,7 @@ public final class Reload {
     Configuration running = credentials.running();
     Logging.apply(running.log());
     node.listeners().router().logSlowCalls(running.log().slowCalls());
+    node.listeners().router().measure(running.metrics().procedures());
     node.listeners().sockets().allowOrigins(loaded, running);
     if (!limits.equals(running.limits().connections())) {
       node.listeners().transport().limitConnections(running.limits().connections());

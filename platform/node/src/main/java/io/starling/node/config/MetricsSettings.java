@@ -1,6 +1,9 @@
 package io.starling.node.config;
 
+import io.starling.router.diagnostics.traffic.ProcedureSelection;
+import io.starling.settings.Applies;
 import io.starling.settings.Key;
+import java.util.List;
 
 /**
  * The section {@code metrics}.
@@ -16,4 +19,16 @@ public record MetricsSettings(
             doc =
                 "Serves `/metrics` only to administrators and observers of the master realm."
                     + " Metrics contain the names of realms, bridges and consumers.")
-        boolean requireLogin) {}
+        boolean requireLogin,
+    @Key(
+            fallback = "[]",
+            applies = Applies.AT_RELOAD,
+            doc =
+                "Procedures that have [their own"
+                    + " metrics](monitoring.md#metrics-for-each-procedure).")
+        List<ProcedureSelection> procedures) {
+
+  public MetricsSettings {
+    procedures = List.copyOf(procedures);
+  }
+}

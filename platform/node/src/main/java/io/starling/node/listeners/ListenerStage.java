@@ -99,6 +99,7 @@ public record ListenerStage(Router router, NettyTransport transport, OpenListene
     storage.logins().authenticator().reportTo(feed);
     administration.follow(router);
     router.logSlowCalls(storage.configuration().log().slowCalls());
+    router.measure(storage.configuration().metrics().procedures());
     storage.logins().serve(router, extensions.get(CookieLogins.class, CookieLogins.NONE));
   }
 
