@@ -13,6 +13,7 @@ import yaml
 from harness.node import Node
 from e2e.containers.podman import DEADLINE, ROOT
 from harness.polling import until
+from harness.wire import http_get
 
 MONITORING = ROOT / 'docker/monitoring'
 RULES = MONITORING / 'rules/starling.yml'
@@ -44,7 +45,11 @@ def prometheus(tmp_path_factory):
         'id': 'watched',
         'subscriptions': [{'match': {'realm': 'realm1', 'topic': 'com.out'}, 'action': {'topic': 'out'}}],
         'consumers': [{'topics': ['in'], 'action': {'realm': 'realm1', 'topic': 'com.in'}}]}))
+    (folder / 'api.json').write_text(json.dumps({
+        'id': 'watched', 'realm_uri': 'realm1',
+        'versions': {'1': {'base_path': '/', 'paths': {'/now': {'get': {'action': {'type': 'wamp_call', 'procedure': 'com.now'}}}}}}}))
     with broker, Node(
+            gateway__specifications=str(folder / 'api.json'), metrics__procedures='[{uri: com.now}]',
             cluster__name='watched', cluster__secret='only-for-this-one-test', listeners__cluster__bind='127.0.0.1:0',
             kafka__clients__default__brokers=f'127.0.0.1:{broker.getsockname()[1]}', kafka__rules=str(folder / 'rules.json')) as node:
         (folder / 'prometheus.yml').write_text(json.dumps({
@@ -83,6 +88,15 @@ def test_each_query_of_a_dashboard_has_an_answer(prometheus, name):
         for target in panel['targets']:
             expression = target['expr'].replace('$__rate_interval', '10s').replace('$instance', '.*').removesuffix(' > 0')
             until(lambda: prometheus(expression), f"{panel['title']}: {expression}")
+
+
+@pytest.mark.parametrize('title', ['gateway', 'procedures'])
+def test_each_query_of_a_row_has_an_answer_after_one_request(prometheus, title):
+    http_get(prometheus.node.address('http'), '/now')
+    row, = (row for row in json.loads((MONITORING / 'dashboards/features.json').read_text())['panels'] if row['title'] == title)
+    for panel in row['panels']:
+        expression = panel['targets'][0]['expr'].replace('$__rate_interval', '10s').replace('$instance', '.*')
+        until(lambda: prometheus(expression), f"{panel['title']}: {expression}")
 
 
 def test_each_metric_of_the_rules_exists(prometheus):
