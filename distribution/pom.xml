@@ -434,6 +434,7 @@
                 <mkdir dir="${starling.tree}/conf"/>
                 <copy todir="${starling.tree}">
                   <fileset dir="src/main/dist"/>
+                  <fileset dir="${starling.root}/docker" includes="monitoring/rules/starling.yml,monitoring/dashboards/*"/>
                 </copy>
                 <delete>
                   <fileset dir="${starling.tree}" includes="clients/*.tgz"/>

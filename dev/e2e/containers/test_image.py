@@ -17,8 +17,9 @@ def test_the_id_of_the_image_is_all_that_is_printed(tmp_path):
     assert 'STEP 1' in made.stderr
 
 
-def test_one_set_of_options_serves_short_commands_and_the_load_generator(tmp_path):
+def test_the_root_has_the_alert_rules_and_one_set_of_options_for_all_commands(tmp_path):
     subprocess.run([ROOT / 'docker/make-root', tmp_path / 'root'], env=WITHOUT_CACHE, timeout=DEADLINE, check=True)
+    assert (tmp_path / 'root/opt/starling/monitoring/rules/starling.yml').is_file()
     options = (tmp_path / 'root/opt/starling/client.options').read_text()
     assert '-XX:+UseSerialGC' in options
     assert 'CompileThresholdScaling' not in options and 'noNative' not in options
