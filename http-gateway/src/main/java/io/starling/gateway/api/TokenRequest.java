@@ -16,9 +16,11 @@ import io.starling.router.port.ValueMemory;
 import io.starling.security.durable.QuotaExceeded;
 import io.starling.transport.http.HttpExchange;
 import io.starling.wamp.uri.Uri;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -183,19 +185,29 @@ final class TokenRequest {
 
   private Map<String, Object> issued(String client, Map<?, ?> form) {
     String grant = text(form, "grant_type");
+    Set<String> scope = scope(form);
     return switch (grant) {
-      case "client_credentials" -> tokens.forClient(realm, client);
-      case "refresh_token" -> tokens.renewed(realm, text(form, "refresh_token"), client);
+      case "client_credentials" -> tokens.forClient(realm, client, scope);
+      case "refresh_token" -> tokens.renewed(realm, text(form, "refresh_token"), client, scope);
       case "password" -> {
         if (!action.hasPasswords()) {
           throw new OAuthException(
               "unauthorized_client", "this API does not use the password flow");
         }
-        yield tokens.forUser(realm, owner(text(form, "username"), text(form, "password")), client);
+        yield tokens.forUser(
+            realm, owner(text(form, "username"), text(form, "password")), client, scope);
       }
       default ->
           throw new OAuthException(
               "unsupported_grant_type", "the grant_type " + grant + " is not supported");
+    };
+  }
+
+  private static Set<String> scope(Map<?, ?> form) {
+    return switch (form.get("scope")) {
+      case null -> Set.of();
+      case String names -> new HashSet<>(List.of(names.split(" ", -1)));
+      default -> throw new OAuthException("invalid_request", "scope is repeated");
     };
   }
 

@@ -19,12 +19,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +57,7 @@ final class RefreshTokens {
    * @param started the time of the login
    * @param hash of the secret in the one that is good; empty for the access tokens of a client
    *     itself, which cannot be renewed
+   * @param scope the only groups that its tokens have; empty for all of the user's
    */
   record Family(
       Uri realm,
@@ -63,7 +66,8 @@ final class RefreshTokens {
       String client,
       Instant started,
       Instant expires,
-      String hash) {
+      String hash,
+      Set<String> scope) {
 
     private SecretStore.Entry entry() {
       return new SecretStore.Entry(
@@ -81,7 +85,9 @@ final class RefreshTokens {
                   "expires",
                   expires,
                   "hash",
-                  hash)),
+                  hash,
+                  "scope",
+                  scope.stream().sorted().toList())),
           expires);
     }
 
@@ -105,7 +111,10 @@ final class RefreshTokens {
           String.valueOf(kept.get("client")),
           kept.get("started") instanceof String started ? Instant.parse(started) : renewed,
           expires,
-          hash);
+          hash,
+          kept.get("scope") instanceof List<?> scope
+              ? scope.stream().map(String::valueOf).collect(Collectors.toUnmodifiableSet())
+              : Set.of());
     }
   }
 
@@ -249,13 +258,14 @@ final class RefreshTokens {
             client.username,
             users.next(client.realm, client.username, clock.instant()),
             latestExpiry(),
-            "");
+            "",
+            Set.of());
     writing.put(made.entry());
     return made;
   }
 
   /** Issues the first token of a family. */
-  Issued issue(Uri realm, String username, String client) {
+  Issued issue(Uri realm, String username, String client, Set<String> scope) {
     return secrets.change(
         writing -> {
           List<Family> present = new ArrayList<>(of(realm, username));
@@ -273,7 +283,8 @@ final class RefreshTokens {
                   client,
                   users.next(realm, username, clock.instant()),
                   Instant.MIN,
-                  ""));
+                  "",
+                  scope));
         });
   }
 
@@ -287,7 +298,8 @@ final class RefreshTokens {
             family.client,
             family.started,
             clock.instant().plus(settings.refreshToken()),
-            Hashes.sha256Hex(secret));
+            Hashes.sha256Hex(secret),
+            family.scope);
     writing.put(renewed.entry());
     return new Issued(renewed, family.id + "." + secret);
   }

@@ -1,6 +1,8 @@
 package io.starling.gateway.oauth;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.router.port.Principal.Rights;
+import io.starling.security.authentication.Roles;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.User;
@@ -18,9 +20,11 @@ import io.starling.security.token.VerifyingKey;
 import io.starling.wamp.uri.Uri;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -88,35 +92,64 @@ public final class TokenIssuer {
   }
 
   /** Returns a token for a client itself. */
-  public Map<String, Object> forClient(Uri realm, String client) {
-    return accessToken(refreshTokens.ofClientItself(realm, client));
+  public Map<String, Object> forClient(Uri realm, String client, Set<String> asked) {
+    Set<String> scope = narrowed(realm, client, Set.of(), asked);
+    return accessToken(refreshTokens.ofClientItself(realm, client), scope);
   }
 
   /** Tokens for a user who has logged in at a client. */
-  public Map<String, Object> forUser(Uri realm, String username, String client) {
-    return with(refreshTokens.issue(realm, username, client));
+  public Map<String, Object> forUser(Uri realm, String username, String client, Set<String> asked) {
+    Set<String> scope = narrowed(realm, username, Set.of(), asked);
+    return with(refreshTokens.issue(realm, username, client, scope), scope);
   }
 
   /**
-   * New tokens for a refresh token.
+   * New tokens for a refresh token. A narrower scope applies only to the access token.
    *
    * @throws OAuthException when it is not good
    */
-  public Map<String, Object> renewed(Uri realm, String token, String client) {
-    return with(
-        refreshTokens.use(realm, token, client, family -> isIn(realm, family.username(), OWNERS)));
+  public Map<String, Object> renewed(Uri realm, String token, String client, Set<String> asked) {
+    RefreshTokens.Family login = refreshTokens.find(realm, token, client);
+    // A refused scope must not use up the token.
+    Set<String> scope =
+        login == null ? Set.of() : narrowed(realm, login.username(), login.scope(), asked);
+    RefreshTokens.Issued issued =
+        refreshTokens.use(realm, token, client, family -> isIn(realm, family.username(), OWNERS));
+    return with(issued, scope.isEmpty() ? issued.family().scope() : scope);
   }
 
-  private Map<String, Object> with(RefreshTokens.Issued issued) {
-    Map<String, Object> answer = accessToken(issued.family());
+  /**
+   * Returns the groups that a token is limited to, or none for all of its user's. Scopes that name
+   * no group, such as {@code openid}, are ignored (RFC 6749, section 3.3).
+   *
+   * @param limit the scope of the login; empty for no limit
+   */
+  private Set<String> narrowed(Uri realm, String username, Set<String> limit, Set<String> asked) {
+    Realm found = directory.realm(realm);
+    if (found == null || asked.stream().allMatch(name -> found.effectiveGroup(name) == null)) {
+      return limit;
+    }
+    Set<String> granted =
+        new HashSet<>(
+            Roles.groupsOf(found, new Rights(username, limit.isEmpty() ? Set.of("all") : limit)));
+    granted.retainAll(asked);
+    if (granted.isEmpty()) {
+      throw new OAuthException("invalid_scope", "the scope names no group that this login has");
+    }
+    return granted;
+  }
+
+  private Map<String, Object> with(RefreshTokens.Issued issued, Set<String> scope) {
+    Map<String, Object> answer = accessToken(issued.family(), scope);
     answer.put("refresh_token", issued.token());
     return answer;
   }
 
-  private Map<String, Object> accessToken(RefreshTokens.Family family) {
+  private Map<String, Object> accessToken(RefreshTokens.Family family, Set<String> limit) {
     Uri realm = family.realm();
     User user = user(realm, family.username());
-    String scope = user == null ? "" : String.join(" ", new TreeSet<>(user.groups()));
+    Set<String> groups = new TreeSet<>(limit.isEmpty() && user != null ? user.groups() : limit);
+    String scope = String.join(" ", groups);
     Instant now = clock.instant();
     Map<String, Object> claims = new LinkedHashMap<>();
     claims.put("iss", realm.text());
@@ -133,6 +166,9 @@ public final class TokenIssuer {
             + resets.mark(realm, family.username()));
     claims.put("client_id", family.client());
     claims.put("scope", scope);
+    if (!limit.isEmpty()) {
+      claims.put(AccessTokens.ROLES, List.copyOf(groups));
+    }
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("access_token", keys.sign(realm, AccessTokens.TYPE, claims));
     answer.put("token_type", "bearer");

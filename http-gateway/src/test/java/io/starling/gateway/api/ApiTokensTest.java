@@ -123,6 +123,30 @@ class ApiTokensTest {
     };
   }
 
+  @Test
+  void aScopeLimitsTheTokenAndItsRefreshesToSomeGroups() {
+    keeper.call("starling.user.add_group", "ann", "keepers").join();
+    String login = "grant_type=password&username=ann&password=open+sesame&scope=";
+    Map<?, ?> whole = granted(login + "openid+profile");
+    Map<?, ?> narrow = granted(login + "openid+resource_owners+api_clients");
+    String refresh = "grant_type=refresh_token&refresh_token=" + narrow.get("refresh_token");
+
+    assertThat(whole.get("scope")).isEqualTo("keepers resource_owners");
+    assertThat(secret(whole)).isEqualTo(200);
+    assertThat(refused(login + "api_clients")).isEqualTo("400 invalid_scope");
+    assertThat(refused(refresh + "&scope=keepers")).isEqualTo("400 invalid_scope");
+    for (Map<?, ?> tokens : List.of(narrow, granted(refresh))) {
+      assertThat(tokens.get("scope")).isEqualTo("resource_owners");
+      assertThat(market(tokens.get("access_token"))).startsWith("200");
+      assertThat(secret(tokens)).isEqualTo(403);
+    }
+  }
+
+  private int secret(Map<?, ?> tokens) {
+    return api.send("GET", "/secret", "", "Authorization", "Bearer " + tokens.get("access_token"))
+        .statusCode();
+  }
+
   private String market(Object token) {
     return api.told("GET", "/market", "", "Authorization", "Bearer " + token);
   }

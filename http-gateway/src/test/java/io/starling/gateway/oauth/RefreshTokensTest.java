@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RefreshTokensTest {
@@ -63,7 +64,7 @@ class RefreshTokensTest {
   @Test
   void eachIsGoodOnceAndASecondUseEndsTheFamily() {
     RefreshTokens tokens = at(START);
-    String first = tokens.issue(REALM, "ann", APP).token();
+    String first = tokens.issue(REALM, "ann", APP, Set.of()).token();
     RefreshTokens.Issued issued = use(tokens, first);
     String second = issued.token();
 
@@ -75,7 +76,7 @@ class RefreshTokensTest {
   @Test
   void anotherClientOrRealmCannotUseItNorEndIt() {
     RefreshTokens tokens = at(START);
-    String token = tokens.issue(REALM, "ann", APP).token();
+    String token = tokens.issue(REALM, "ann", APP, Set.of()).token();
 
     assertThatThrownBy(() -> tokens.use(REALM, token, "other", family -> true))
         .isInstanceOf(OAuthException.class);
@@ -87,7 +88,7 @@ class RefreshTokensTest {
 
   @Test
   void theyOutliveTheProcessAndExpire() {
-    String token = at(START).issue(REALM, "ann", APP).token();
+    String token = at(START).issue(REALM, "ann", APP, Set.of()).token();
 
     String next = use(at(START.plus(Duration.ofDays(29))), token).token();
 
@@ -98,10 +99,10 @@ class RefreshTokensTest {
   @Test
   void theLatestLoginsOfAUserStay() {
     RefreshTokens tokens = at(START);
-    String first = tokens.issue(REALM, "ann", APP).token();
-    String ofBob = tokens.issue(REALM, "bob", APP).token();
-    String second = tokens.issue(REALM, "ann", APP).token();
-    String third = tokens.issue(REALM, "ann", APP).token();
+    String first = tokens.issue(REALM, "ann", APP, Set.of()).token();
+    String ofBob = tokens.issue(REALM, "bob", APP, Set.of()).token();
+    String second = tokens.issue(REALM, "ann", APP, Set.of()).token();
+    String third = tokens.issue(REALM, "ann", APP, Set.of()).token();
 
     assertThat(tokens.find(REALM, ofBob, APP)).isNotNull();
     assertThat(tokens.find(REALM, third, APP)).isNotNull();
@@ -112,7 +113,7 @@ class RefreshTokensTest {
 
   @Test
   void noSecretIsKept() {
-    String token = at(START).issue(REALM, "ann", APP).token();
+    String token = at(START).issue(REALM, "ann", APP, Set.of()).token();
     List<String> kept = new ArrayList<>();
     secrets.follow(
         "refresh_token",
@@ -125,7 +126,7 @@ class RefreshTokensTest {
   /** Returns what another node stores for a login there, which this node has not received. */
   private Login loginElsewhere(String user, Instant now) {
     MemorySecrets other = new MemorySecrets(directory);
-    return new Login(other, at(now, other).issue(REALM, user, APP));
+    return new Login(other, at(now, other).issue(REALM, user, APP, Set.of()));
   }
 
   private record Login(MemorySecrets store, RefreshTokens.Issued issued) {}
@@ -156,7 +157,7 @@ class RefreshTokensTest {
   void aClientRevokesATokenBeforeItArrivesButNoKnownTokenOfAnotherClient() {
     RefreshTokens tokens = at(START);
     Login login = loginElsewhere("ann", START);
-    String known = tokens.issue(REALM, "bob", APP).token();
+    String known = tokens.issue(REALM, "bob", APP, Set.of()).token();
 
     List.of(login.issued.token(), known, "nonsense")
         .forEach(token -> tokens.revokeIfUnknown(REALM, token));
@@ -174,8 +175,8 @@ class RefreshTokensTest {
     at(START.plusSeconds(1)).revokeAll(REALM, "ann");
     RefreshTokens other = at(START.plusSeconds(2), login.store);
     String renewed = use(other, login.issued.token()).token();
-    RefreshTokens.Family ofBob = at(START, login.store).issue(REALM, "bob", APP).family();
-    RefreshTokens.Family afterwards = other.issue(REALM, "ann", APP).family();
+    RefreshTokens.Family ofBob = at(START, login.store).issue(REALM, "bob", APP, Set.of()).family();
+    RefreshTokens.Family afterwards = other.issue(REALM, "ann", APP, Set.of()).family();
 
     replicate(secrets, login.store, "unarchived_token_revocation");
 
@@ -208,7 +209,7 @@ class RefreshTokensTest {
     at(START.plus(Duration.ofDays(1))).revokeAll(REALM, "ann");
     RefreshTokens tokens = at(START);
 
-    String token = use(tokens, tokens.issue(REALM, "ann", APP).token()).token();
+    String token = use(tokens, tokens.issue(REALM, "ann", APP, Set.of()).token()).token();
 
     runLater();
     assertThat(tokens.find(REALM, token, APP)).isNotNull();

@@ -6,6 +6,7 @@ import io.starling.security.oauth.AccessTokens;
 import io.starling.security.oauth.ClaimRules;
 import io.starling.security.token.TokenException;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +87,10 @@ final class OAuthMethod implements Method {
         claim.realm().effectiveOAuth().closeOnExpiry()
             ? Proof.by(bearer.credential(), bearer.expires())
             : Proof.by(bearer.credential());
-    return identity == null ? of.vouched(bearer.groups(), proof) : of.proven(proof);
+    boolean isOwn = bearer.own() != null;
+    return identity == null
+        ? of.vouched(isOwn ? Set.of() : bearer.groups(), proof)
+        : of.proven(isOwn ? proof.limitedTo(bearer.groups()) : proof);
   }
 
   private static boolean isName(String named, @Nullable Identity identity) {

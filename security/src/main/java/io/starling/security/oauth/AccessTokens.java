@@ -10,6 +10,7 @@ import io.starling.security.token.TokenException;
 import io.starling.security.token.TokenSource;
 import io.starling.security.token.TokenVerifier;
 import io.starling.security.token.VerifyingKey;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,9 @@ public final class AccessTokens {
 
   /** The group of clients, which ask for tokens. */
   public static final String CLIENTS = "api_clients";
+
+  /** The claim with the only groups that a realm's own token has. Without it, it has them all. */
+  public static final String ROLES = "roles";
 
   private final TokenVerifier verifier;
   private final RealmKeys keys;
@@ -63,8 +67,8 @@ public final class AccessTokens {
    * Whom a token speaks of.
    *
    * @param authid the name of the user
-   * @param groups groups of the realm that an issuer puts the user in; none for a realm's own
-   *     tokens
+   * @param groups groups of the realm that an issuer puts the user in, or the {@link #ROLES} of a
+   *     realm's own token
    * @param credential what tells this token from others
    * @param expires when a session with this token expires
    * @param own the same of a realm's own token; null for those of issuers
@@ -136,7 +140,12 @@ public final class AccessTokens {
       }
       OwnToken own = new OwnToken(token.keyId(), id);
       return new Bearer(
-          name(token, "sub"), Set.of(), own.credential(), token.expires(), own, false);
+          name(token, "sub"),
+          Copies.ofSet(token.texts(ROLES)),
+          own.credential(),
+          token.expires(),
+          own,
+          false);
     }
     ClaimRules.checkRequired(issuer, token);
     Set<String> groups = ClaimRules.groups(issuer, ClaimRules.mappedValues(issuer, token));
