@@ -56,6 +56,9 @@ final class Level {
   private final Findings findings;
   private final MemoryLimit memory;
 
+  /** The warnings about unknown defaults that no expression has read yet, by their pointers. */
+  private final Map<String, String> unread;
+
   /** What all paths of the level have in common: an API of thousands keeps it once. */
   private final Map<String, Expression> readyDefaults = new HashMap<>();
 
@@ -64,11 +67,16 @@ final class Level {
   private @Nullable StatusCodes statusCodes;
 
   private Level(
-      Map<String, Map<String, Definition>> definitions, Findings findings, MemoryLimit memory) {
+      Map<String, Map<String, Definition>> definitions,
+      Findings findings,
+      MemoryLimit memory,
+      Map<String, String> unread) {
+    this.unread = unread;
     this.definitions = definitions;
     this.findings = findings;
     this.memory = memory;
     this.compiler = new Compiler(definitions, Level::fault, findings::fault, memory);
+    compiler.onReference(definition -> unread.remove(definition.pointer()));
   }
 
   /**
@@ -82,7 +90,7 @@ final class Level {
     definitions.put(VARIABLES, Map.of());
     definitions.put(DEFAULTS, defined(Defaults.VALUES));
     definitions.put(STATUS_CODES, defined(statusCodes));
-    return new Level(definitions, findings, memory);
+    return new Level(definitions, findings, memory, new LinkedHashMap<>());
   }
 
   private static Map<String, Definition> defined(Map<String, ?> values) {
@@ -119,7 +127,7 @@ final class Level {
         findings.fault(place, "must be an object");
       }
     }
-    Level level = new Level(merged, findings, memory);
+    Level level = new Level(merged, findings, memory, unread);
     own.forEach(level.compiler::check);
     return level;
   }
@@ -137,8 +145,17 @@ final class Level {
         .ifPresentOrElse(
             meant -> findings.mistake(pointer, "unknown key; " + meant),
             () ->
-                Suggestion.of(name, known)
-                    .ifPresent(meant -> findings.warn(pointer, "unknown default; " + meant)));
+                unread.put(
+                    pointer,
+                    "unknown default; "
+                        + Suggestion.of(name, known)
+                            .map(String::valueOf)
+                            .orElse("it has no effect, because no expression reads it")));
+  }
+
+  /** Reports the unknown defaults that nothing reads. Call it after all levels were compiled. */
+  void reportUnreadDefaults() {
+    unread.forEach(findings::warn);
   }
 
   /** Binds an object. Its definitions, and the levels below it, are not compiled here. */

@@ -115,6 +115,7 @@ public final class SpecificationReader {
     }
     refuseMisplaced(api.security(), at, "into defaults");
     api.versions().values().forEach(version -> version(version, level.below(version)));
+    level.reportUnreadDefaults();
     if (findings.hasFaults()) {
       return null;
     }

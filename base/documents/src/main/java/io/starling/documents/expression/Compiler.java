@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,7 @@ public final class Compiler {
 
   private final IdentityHashMap<Definition, Compiled> compiled = new IdentityHashMap<>();
   private final Set<Definition> open = Collections.newSetFromMap(new IdentityHashMap<>());
+  private Consumer<Definition> onReference = _ -> {};
   private int nodes;
   private int depth;
 
@@ -97,6 +99,11 @@ public final class Compiler {
     this.outside = outside;
     this.faults = faults;
     this.nowhere = new Context(Map.of(), memory);
+  }
+
+  /** Sets a listener for each definition that an expression refers to by its name. */
+  public void onReference(Consumer<Definition> listener) {
+    onReference = listener;
   }
 
   /** Compiles a definition, so that its faults are told even when nobody names it. */
@@ -257,6 +264,7 @@ public final class Compiler {
     if (definition == null) {
       throw new ExpressionException(String.join(".", names.subList(0, 2)) + " is not defined");
     }
+    onReference.accept(definition);
     return below(expressionOf(definition), names);
   }
 
