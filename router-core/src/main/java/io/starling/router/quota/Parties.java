@@ -53,8 +53,13 @@ public final class Parties {
             return present;
           }
           party.sessions -= sessions;
-          later[0] = party.sessions == 0 ? party.untilFull(now) : 0;
-          return party.sessions == 0 && later[0] == 0 ? null : party;
+          long owed = party.sessions == 0 ? party.untilFull(now) : 0;
+          // One timer is enough, however often a client reconnects.
+          if (sessions == 0 || !party.hasTimer) {
+            later[0] = owed;
+            party.hasTimer = owed > 0;
+          }
+          return party.sessions == 0 && owed == 0 ? null : party;
         });
     return later[0];
   }

@@ -15,6 +15,9 @@ final class Party {
   /** The sessions that take part. */
   int sessions;
 
+  /** Whether a timer will try to forget it. Guarded like {@link #sessions}. */
+  boolean hasTimer;
+
   Party(String name, long now) {
     this.name = name;
     this.messages = new SharedBucket(now);
