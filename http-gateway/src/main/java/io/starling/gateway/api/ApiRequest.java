@@ -196,7 +196,24 @@ final class ApiRequest {
               } else {
                 this.session = session;
                 responder.access().loggedIn(session.user());
+                admit(session);
+              }
+            });
+  }
+
+  /** The router does not see a forwarded request, so it is counted against the limits here. */
+  private void admit(ActingSession user) {
+    if (!(operation.action() instanceof Action.Forward)) {
+      answerAtOnce();
+      return;
+    }
+    user.admit()
+        .whenComplete(
+            (_, refused) -> {
+              if (refused == null) {
                 answerAtOnce();
+              } else {
+                ended(refused);
               }
             });
   }

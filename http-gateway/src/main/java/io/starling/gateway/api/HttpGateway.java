@@ -26,10 +26,12 @@ import io.starling.kit.http.Upstreams;
 import io.starling.kit.report.Losses;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.session.Door;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.model.Group;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.message.TraceContext;
@@ -104,6 +106,7 @@ public final class HttpGateway implements AutoCloseable {
   private final Map<Uri, Upstreams> upstreamsByRealm = new ConcurrentHashMap<>();
 
   private final ApiRequest.Services services;
+  private final SecurityDirectory directory;
   private final Door door;
   private final int bodySize;
   private final Traffic traffic;
@@ -120,6 +123,7 @@ public final class HttpGateway implements AutoCloseable {
             surroundings.answerSize(),
             tracer,
             Upstreams.Outage.NO_CONNECTION);
+    this.directory = surroundings.directory();
     this.services =
         new ApiRequest.Services(
             door,
@@ -331,7 +335,7 @@ public final class HttpGateway implements AutoCloseable {
     ApiRequest served = new ApiRequest(services, exchange, responder, endpoint, operation, request);
     boolean needsNobody =
         endpoint.security() instanceof Security.Open
-            && (isForwarded
+            && ((isForwarded && !limitsAnonymous(endpoint.realm()))
                 || operation.action() instanceof Action.Fixed
                 || operation.action() instanceof Action.None);
     if (needsNobody) {
@@ -339,6 +343,12 @@ public final class HttpGateway implements AutoCloseable {
     } else {
       served.begin();
     }
+  }
+
+  private boolean limitsAnonymous(Uri name) {
+    Realm realm = directory.realm(name);
+    Group group = realm == null ? null : realm.effectiveRules().groups().get(Group.ANONYMOUS);
+    return group != null && !group.limits().equals(Quotas.NONE);
   }
 
   private static String acceptable(HttpHeaders headers, List<String> provided) {

@@ -22,6 +22,8 @@ import io.starling.kit.endpoint.Cors;
 import io.starling.router.port.CallOutcome;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.LoginCookieHeaders;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -90,10 +92,17 @@ record Responder(
   /** Returns what a client is told of an error that its specification says nothing of. */
   static ApiError errorOf(CallOutcome.Failure failure, int status) {
     boolean hasText = !failure.args().isEmpty() && failure.args().getFirst() instanceof String;
+    Map<String, List<String>> headers =
+        failure.kwargs().get("retry_after_ms") instanceof Long wait && wait > 0
+            ? Map.of(
+                HttpHeaderNames.RETRY_AFTER.toString(),
+                List.of(Long.toString(Math.ceilDiv(wait, 1000))))
+            : Map.of();
     return new ApiError(
         status,
         failure.error().text(),
-        hasText ? String.valueOf(failure.args().getFirst()) : "the call has failed");
+        hasText ? String.valueOf(failure.args().getFirst()) : "the call has failed",
+        headers);
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.documents.json.Json;
 import io.starling.kit.testing.HttpApi;
 import io.starling.kit.testing.SmallNode;
 import io.starling.security.model.Cidr;
@@ -26,6 +27,7 @@ class ApiLimitsTest {
 
   private static final String REALMS =
       """
+      gateway: {forward: {allow: [127.0.0.0/8]}}
       realms:
         - uri: com.shop
           limits: {message_rate_per_user: 2, flood_factor: 2}
@@ -49,13 +51,19 @@ class ApiLimitsTest {
       realm_uri: com.shop
       variables:
         order:
-          action: {type: wamp_call, procedure: com.shop.order}
+          action: {type: wamp_call, procedure: com.shop.order, args: ["{{request.body}}"]}
           response: {on_result: {body: ordered}}
+        old:
+          action: {type: forward, host: "http://SERVICE", path: /ok}
+          response: {on_result: {body: forwarded}}
       versions:
         v1:
           base_path: /
           paths:
             /public: {post: "{{variables.order}}"}
+            /ok: {post: {action: {type: static}, response: {on_result: {body: ok}}}}
+            /old: {post: "{{variables.old}}"}
+            /old/private: {security: {type: basic}, post: "{{variables.old}}"}
             /private: {security: {type: basic}, post: "{{variables.order}}"}
       """;
 
@@ -69,7 +77,10 @@ class ApiLimitsTest {
     node = GatewayNode.start(REALMS);
     api = new HttpApi(node.listeners());
     root = node.joinAsRoot();
-    root.call("starling.api.load", SPECIFICATION).join();
+    root.call(
+            "starling.api.load",
+            SPECIFICATION.replace("SERVICE", node.listeners().get("http").getFirst()))
+        .join();
     orders = node.join("com.shop", Authentication.wampCra("orders", "let me in"));
     orders.register("com.shop.reserve", _ -> true).join();
     orders.register("com.shop.order", _ -> true).join();
@@ -125,6 +136,35 @@ class ApiLimitsTest {
     assertThat(List.of("192.0.2.1", "192.0.2.2", "2001:db8::1", "2001:db8:0:1::1", "2001:db8::2"))
         .map(address -> api.send("POST", "/public", "", "X-Forwarded-For", address).statusCode())
         .containsExactly(200, 200, 200, 200, 429);
+  }
+
+  @Test
+  void forwardedRequestsCountToo() {
+    assertThat(post(8, "/old"))
+        .map(HttpResponse::statusCode)
+        .startsWith(200)
+        .containsOnly(200, 429);
+    assertThat(post(8, "/old/private", "Authorization", HttpApi.basic("ann", "open sesame")))
+        .map(HttpResponse::statusCode)
+        .containsOnly(200, 429);
+    assertThat(post(8, "/old/private", "Authorization", HttpApi.basic("orders", "let me in")))
+        .map(HttpResponse::statusCode)
+        .containsOnly(200);
+  }
+
+  @Test
+  void retryAfterSaysWhenAByteRateAllowsMore() {
+    Map<String, Object> limits = Map.of("byte_rate_per_user", "1KiB", "message_rate_per_user", 0);
+    root.call("starling.group.update", "com.shop", "anonymous", Map.of("limits", limits)).join();
+    String large = Json.write("x".repeat(100 << 10));
+
+    assertThat(api.send("POST", "/public", large, "Content-Type", "application/json").statusCode())
+        .isEqualTo(200);
+    HttpResponse<String> refused = api.send("POST", "/public", "");
+
+    assertThat(refused.statusCode()).isEqualTo(429);
+    assertThat(refused.headers().firstValueAsLong("Retry-After").orElseThrow())
+        .isBetween(40L, 101L);
   }
 
   @Test

@@ -191,7 +191,16 @@ public final class SessionQuota extends Timer {
       charge(payload);
       return null;
     }
-    long now = realm.loop.now();
+    return takeRates(realm.loop.now(), payload);
+  }
+
+  /** Takes a request that is not a message, and so cannot be delayed. Returns as {@link #take}. */
+  public @Nullable LimitExceeded takeRequest(long now) {
+    refresh();
+    return takeRates(now, 0);
+  }
+
+  private @Nullable LimitExceeded takeRates(long now, long payload) {
     for (Meter meter : meters) {
       long wait = meter.take(now, payload);
       if (wait > 0) {

@@ -225,6 +225,11 @@ final class Allowance {
     return quota == null ? null : quota.take(payload);
   }
 
+  /** See {@link SessionHandle#admitRequest}. */
+  @Nullable LimitExceeded takeRequest(long now) {
+    return quota == null ? null : quota.takeRequest(now);
+  }
+
   /** Returns the limit that a message without a rate is over, or null. */
   @Nullable LimitExceeded tooLarge(long payload) {
     return quota == null ? null : quota.tooLarge(payload);

@@ -86,6 +86,16 @@ public final class SessionHandle {
     session.postponeExpiry(time.toNanos());
   }
 
+  /**
+   * Counts a request that the adapter serves itself as one message without a payload.
+   *
+   * @return the rate limit for which it must be refused, or null
+   */
+  public @Nullable LimitExceeded admitRequest(long now) {
+    assert loop().checkThread();
+    return session.allowance().takeRequest(now);
+  }
+
   /** Returns what the grants say about an action on a client's URI. */
   public Access decide(Action action, Uri uri) {
     return rules().isOpenToClients(uri, MatchPolicy.EXACT)

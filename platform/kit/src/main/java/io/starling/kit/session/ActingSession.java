@@ -8,6 +8,7 @@ import io.starling.client.session.SessionEnd;
 import io.starling.client.session.SessionObserver;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.LimitExceeded;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.router.session.SessionHandle;
@@ -216,6 +217,29 @@ public final class ActingSession {
     RunningCall running = new RunningCall();
     request(running.outcome(), memory, calling(procedure, payload, options, running));
     return running;
+  }
+
+  /**
+   * Counts a request that sends no message against the session's rate limits; from any thread.
+   *
+   * @return fails with {@link ApiError} if the request must be refused
+   */
+  public CompletableFuture<?> admit() {
+    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
+    request(
+        outcome,
+        _ -> {},
+        (acting, _) -> {
+          LimitExceeded limit =
+              acting.local.handle().map(it -> it.admitRequest(System.nanoTime())).orElse(null);
+          if (limit == null) {
+            outcome.complete(new CallOutcome.Result(List.of(), Map.of()));
+          } else {
+            outcome.completeExceptionally(
+                new ApiError(429, WampUris.RATE_LIMITED.text(), limit.text()));
+          }
+        });
+    return outcome;
   }
 
   /**
