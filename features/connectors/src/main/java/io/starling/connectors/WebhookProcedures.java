@@ -140,8 +140,8 @@ final class WebhookProcedures {
       try {
         return outer.invoke(procedure, args, kwargs);
       } catch (AdminException refused) {
-        String message = Wording.of(String.valueOf(refused.getMessage()));
-        throw refused.reworded(message.replace("this procedure", "starling." + procedure));
+        throw refused.reworded(
+            text -> Wording.of(text).replace("this procedure", "starling." + procedure));
       }
     }
 

@@ -1,6 +1,7 @@
 package io.starling.contracts;
 
 import io.starling.administration.AdminException;
+import io.starling.administration.Remedy;
 import io.starling.contracts.model.Contract;
 import io.starling.contracts.model.ContractSchemas;
 import io.starling.contracts.model.Topic;
@@ -106,7 +107,8 @@ record ContractEdits(
           .filter(change -> !change.isSafe())
           .toList();
     } catch (WorkRefusal refused) {
-      throw new AdminException("limit_exceeded", refused.text() + ", or use --force");
+      throw new AdminException(
+          "limit_exceeded", refused.text() + ", or use --force", Remedy.force(refused.text()));
     }
   }
 

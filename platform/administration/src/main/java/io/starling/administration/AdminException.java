@@ -1,6 +1,8 @@
 package io.starling.administration;
 
 import io.starling.router.port.CallOutcome;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** An administrative call cannot be carried out; nothing was changed. */
 public final class AdminException extends RuntimeException {
@@ -8,7 +10,7 @@ public final class AdminException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final String code;
-  private final boolean needsForce;
+  private final transient @Nullable Remedy remedy;
 
   /**
    * Makes one.
@@ -17,18 +19,28 @@ public final class AdminException extends RuntimeException {
    * @param text for people, without secrets
    */
   public AdminException(String code, String text) {
-    this(code, text, false);
+    this(code, text, null);
   }
 
-  private AdminException(String code, String text, boolean needsForce) {
+  /** Creates a refusal that the caller can get past. */
+  public AdminException(String code, String text, @Nullable Remedy remedy) {
     super(text, null, false, false);
     this.code = code;
-    this.needsForce = needsForce;
+    this.remedy = remedy;
   }
 
-  /** Returns the refusal of a document that the keyword {@code force} would let pass. */
-  public static AdminException unforced(String text) {
-    return new AdminException(INVALID_ARGUMENT, text, true);
+  /**
+   * Returns a refusal that the keyword {@code force} overrides.
+   *
+   * @param reason such as "this seek would discard 3 events"
+   */
+  public static AdminException unforced(String reason) {
+    return unforced(reason + ". Use --force to do it anyway", reason);
+  }
+
+  /** Like {@link #unforced(String)}, with a message of its own. */
+  public static AdminException unforced(String text, String reason) {
+    return new AdminException(INVALID_ARGUMENT, text, Remedy.force(reason));
   }
 
   /** Returns the refusal of an argument. */
@@ -68,7 +80,11 @@ public final class AdminException extends RuntimeException {
   }
 
   boolean needsForce() {
-    return needsForce;
+    return remedy != null && remedy.isForce();
+  }
+
+  @Nullable Remedy remedy() {
+    return remedy;
   }
 
   boolean isAboutMissingObject() {
@@ -79,13 +95,14 @@ public final class AdminException extends RuntimeException {
     return String.valueOf(getMessage());
   }
 
-  /** Returns the same error, with another message. */
-  public AdminException reworded(String text) {
-    return new AdminException(code, text, needsForce);
+  /** Returns the same error in other words. */
+  public AdminException reworded(UnaryOperator<String> wording) {
+    return new AdminException(
+        code, wording.apply(text()), remedy == null ? null : remedy.reworded(wording));
   }
 
   /** Returns the same error, with a message that starts with the item that it is about. */
   public AdminException about(String item) {
-    return reworded(item + ": " + text());
+    return reworded(text -> item + ": " + text);
   }
 }

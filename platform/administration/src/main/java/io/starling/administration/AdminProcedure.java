@@ -394,6 +394,10 @@ public final class AdminProcedure {
     return keywords;
   }
 
+  boolean canBeForced() {
+    return keywords.stream().anyMatch(keyword -> keyword.name().equals("force"));
+  }
+
   /** Returns where it is called over HTTP. */
   public List<HttpPath> paths() {
     return paths.stream().map(path -> path.withQueryOf(this)).toList();

@@ -417,7 +417,8 @@ public final class AdminProcedures implements Services {
           isWaiting && refusal.isAboutMissingObject()
               ? AdminException.unavailable(refusal.text() + ", but " + NOT_JOINED)
               : refusal;
-      refuse(named, acting, call, reported.code(), reported.text());
+      acting.ended(reported.code());
+      error(named, call, reported);
     } catch (ValueMemory.Refusal full) {
       acting.ended(full.error().text());
       call.error(full.error(), full.text());
@@ -578,17 +579,34 @@ public final class AdminProcedures implements Services {
   }
 
   private static void error(Named named, ServiceCall call, String code, String text) {
-    switch (code) {
-      case AdminException.INVALID_ARGUMENT -> call.error(WampUris.INVALID_ARGUMENT, text);
-      case AdminException.NOT_AUTHORIZED -> call.error(WampUris.NOT_AUTHORIZED, text);
-      case AdminException.TOO_LONG -> call.error(WampUris.PAYLOAD_SIZE_EXCEEDED, text);
-      default ->
-          call.error(
-              Uri.of((named.isAlias ? "bondy.error." : "starling.error.") + code),
-              List.of(text),
-              named.isAlias
-                  ? Map.of("code", code, "message", text, "description", text)
-                  : Map.of("code", code));
+    error(named, call, new AdminException(code, text));
+  }
+
+  private static void error(Named named, ServiceCall call, AdminException refusal) {
+    if (call instanceof NestedCall nested) {
+      nested.refuse(refusal);
+      return;
     }
+    String code = refusal.code();
+    String text = refusal.text();
+    Map<String, Object> details = new LinkedHashMap<>();
+    Uri error =
+        switch (code) {
+          case AdminException.INVALID_ARGUMENT -> WampUris.INVALID_ARGUMENT;
+          case AdminException.NOT_AUTHORIZED -> WampUris.NOT_AUTHORIZED;
+          case AdminException.TOO_LONG -> WampUris.PAYLOAD_SIZE_EXCEEDED;
+          default -> {
+            details.put("code", code);
+            if (named.isAlias) {
+              details.putAll(Map.of("message", text, "description", text));
+            }
+            yield Uri.of((named.isAlias ? "bondy.error." : "starling.error.") + code);
+          }
+        };
+    Remedy remedy = refusal.remedy();
+    if (remedy != null && (!remedy.isForce() || named.procedure.canBeForced())) {
+      details.put(Remedy.KEY, remedy.view());
+    }
+    call.error(error, List.of(text), details);
   }
 }

@@ -37,7 +37,7 @@ final class LossGuard {
     /** Refuses a change that discards something, unless it is forced. */
     void requireForce(AdminCall call) {
       if (refuses(call)) {
-        throw AdminException.invalid("nothing was changed: " + forecast());
+        throw AdminException.unforced("nothing was changed: " + forecast(), effect());
       }
     }
 
@@ -46,7 +46,7 @@ final class LossGuard {
       if (refuses(call)) {
         call.warnOfRefusal(forecast());
       } else if (!descriptions.isEmpty()) {
-        call.warn("this change would discard " + PartialDocument.some(descriptions));
+        call.warn(effect());
       }
     }
 
@@ -57,6 +57,10 @@ final class LossGuard {
 
     private boolean refuses(AdminCall call) {
       return !descriptions.isEmpty() && !call.flagKeyword("force");
+    }
+
+    private String effect() {
+      return "this change would discard " + PartialDocument.some(descriptions);
     }
 
     private String forecast() {

@@ -85,6 +85,11 @@ final class NestedCall implements ServiceCall {
       Uri error,
       List<? extends @Nullable Object> texts,
       Map<String, ? extends @Nullable Object> details) {
-    refusal = AdminException.of(new CallOutcome.Failure(error, new ArrayList<>(texts), Map.of()));
+    refuse(AdminException.of(new CallOutcome.Failure(error, new ArrayList<>(texts), Map.of())));
+  }
+
+  /** Answers with a refusal, which keeps its remedy. */
+  void refuse(AdminException reason) {
+    refusal = reason;
   }
 }

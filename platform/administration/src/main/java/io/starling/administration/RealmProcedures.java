@@ -557,9 +557,9 @@ final class RealmProcedures {
   private static AdminException hasUsers(Realm realm, List<String> losses) {
     String clause =
         losses.isEmpty() ? "" : ", and deleting it would discard " + PartialDocument.some(losses);
+    String reason = "the realm " + realm + " has users" + clause;
     return new AdminException(
-        "active_users",
-        "the realm " + realm + " has users" + clause + "; delete it with force=true");
+        "active_users", reason + "; delete it with force=true", Remedy.force(reason));
   }
 
   private @Nullable Object secure(AdminCall call, boolean enabled) {

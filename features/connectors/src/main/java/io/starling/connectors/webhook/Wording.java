@@ -39,7 +39,7 @@ public final class Wording {
           // An edit of a webhook cannot be forced.
           Rule.of(
               "(this edit would discard .*)\\. Use --force to do it anyway",
-              "$1. Wait until they are delivered, or remove the webhook with --force"));
+              "$1. Wait until they are delivered, or remove the webhook"));
 
   private Wording() {}
 

@@ -249,7 +249,7 @@ class WebhookRepairTest {
     failOnce("stuck");
 
     assertThat(webhook("add shop stuck com.other https://example.com"))
-        .contains("would discard 1 ", "or remove the webhook with --force");
+        .contains("would discard 1 ", "or remove the webhook");
   }
 
   @Test

@@ -132,8 +132,7 @@ final class ConsumerProcedures {
     Place position = edits.starts().resolve(before.realm(), document);
     Discards discards = Discards.ofSeek(consumers, before, position);
     if (!discards.isNone() && !call.flagKeyword(FORCE)) {
-      throw AdminException.invalid(
-          "this seek would discard " + discards + ". Use --force to do it anyway");
+      throw AdminException.unforced("this seek would discard " + discards);
     }
     consumers.losses().flush(); // It saves the old position if its history was just removed.
     Definition moved =

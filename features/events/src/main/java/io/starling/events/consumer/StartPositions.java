@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.AdminException;
+import io.starling.administration.Remedy;
 import io.starling.events.EventStorage.Name;
 import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.Definition;
@@ -162,14 +163,15 @@ final class StartPositions {
   HistorySettings requireHistory(Uri uri, MatchPolicy match, Uri topic) {
     HistorySettings history = findHistory(uri, match, topic);
     if (history == null) {
+      String reason = topic + " has no durable history";
+      Map<String, Object> added =
+          Map.of("uri", topic.text(), "match", match.wireName(), "durable", true);
       throw new AdminException(
           "no_such_history",
-          topic
-              + " has no durable history; add one with: starling history set "
-              + uri
-              + " "
-              + topic
-              + " --durable");
+          reason + "; add one with: starling history set " + uri + " " + topic + " --durable",
+          new Remedy(
+              reason,
+              new Remedy.Step("Add a durable history", "history.set", List.of(uri.text(), added))));
     }
     return history;
   }

@@ -147,8 +147,8 @@ public final class SessionProcedures {
     call.about(clientId);
     int queued = session.backlog().messages();
     if (queued > 0 && !call.flagKeyword("force")) {
-      throw AdminException.invalid(
-          "nothing was changed: this change needs --force, because it would discard "
+      throw AdminException.unforced(
+          "this deletion would discard "
               + queued
               + (queued == 1 ? " queued message" : " queued messages"));
     }

@@ -6,6 +6,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.AdminProcedures;
 import io.starling.administration.HttpPath;
 import io.starling.administration.Pages;
+import io.starling.administration.Remedy;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.ActingSession;
@@ -409,6 +410,9 @@ public final class AdminApi {
 
   private static Answer told(Route route, Request request, Route.Asked asked, CallOutcome outcome) {
     if (outcome instanceof CallOutcome.Failure failure) {
+      if (failure.kwargs().get(Remedy.KEY) instanceof Map<?, ?> remedy) {
+        return refusal(failure).answerWith(Map.of(Remedy.KEY, remedy));
+      }
       throw refusal(failure);
     }
     if (route.procedure() == null) {

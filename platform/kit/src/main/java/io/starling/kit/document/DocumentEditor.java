@@ -208,12 +208,12 @@ public final class DocumentEditor<T> {
             () -> {
               Plan<T> plan = plan(input, request, Findings.ofFile());
               for (Edit<T> edit : List.copyOf(plan.edits())) {
-                String objection = edit.objection();
+                AdminException objection = edit.objection();
                 if (objection != null) {
                   plan.edits().remove(edit);
-                  plan.inputWarnings().add(objection);
-                  store.report(
-                      DocumentId.of(edit.document()), origin + " is ignored: " + objection);
+                  String reason = String.valueOf(objection.getMessage());
+                  plan.inputWarnings().add(reason);
+                  store.report(DocumentId.of(edit.document()), origin + " is ignored: " + reason);
                 }
               }
               return plan;
@@ -398,10 +398,9 @@ public final class DocumentEditor<T> {
 
   private Plan<T> requireHarmless(Plan<T> plan, Request request) {
     for (Edit<T> edit : plan.edits()) {
-      String objection = edit.objection();
+      AdminException objection = edit.objection();
       if (objection != null && !request.isForced()) {
-        String prefix = plan.isList() ? kind.noun() + " " + edit.document().id() + ": " : "";
-        throw new IllegalArgumentException(prefix + objection);
+        throw plan.isList() ? objection.about(kind.noun() + " " + edit.document().id()) : objection;
       }
     }
     return plan;

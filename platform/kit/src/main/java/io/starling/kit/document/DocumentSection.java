@@ -172,9 +172,9 @@ final class DocumentSection<T> implements RealmSection {
     }
     for (Edit<T> edit : edits) {
       Document<T> document = edit.document();
-      String objection = edit.objection();
+      AdminException objection = edit.objection();
       if (objection != null && !edit.request().isForced()) {
-        throw AdminException.unforced(kind.noun() + " " + document.id() + ": " + objection);
+        throw objection.about(kind.noun() + " " + document.id());
       }
     }
     requireRoom(preview, edits);

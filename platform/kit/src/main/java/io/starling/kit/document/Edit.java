@@ -1,6 +1,7 @@
 package io.starling.kit.document;
 
 import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -155,8 +156,8 @@ public final class Edit<T> {
     discards.add(new Discard(description, count));
   }
 
-  /** Returns why the edit needs to be forced; null if it does not. */
-  @Nullable String objection() {
+  /** Returns the refusal that applies unless the edit is forced; null if there is none. */
+  @Nullable AdminException objection() {
     List<String> effects = new ArrayList<>();
     if (!discards.isEmpty()) {
       effects.add(
@@ -167,8 +168,8 @@ public final class Edit<T> {
     }
     return effects.isEmpty()
         ? null
-        : (action == Action.DELETE ? "this deletion would " : "this edit would ")
-            + String.join(", and ", effects)
-            + ". Use --force to do it anyway";
+        : AdminException.unforced(
+            (action == Action.DELETE ? "this deletion would " : "this edit would ")
+                + String.join(", and ", effects));
   }
 }

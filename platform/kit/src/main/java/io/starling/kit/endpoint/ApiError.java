@@ -4,12 +4,14 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request cannot be served.
@@ -153,9 +155,16 @@ public class ApiError extends RuntimeException {
 
   /** Returns what the client is told. */
   public Answer answer() {
+    return answerWith(Map.of());
+  }
+
+  /** Like {@link #answer}, with further keys in the body. */
+  public Answer answerWith(Map<String, ?> more) {
     String text = String.valueOf(getMessage());
-    return new Answer(
-        status, Answer.object("code", code, "message", text, "description", text), allHeaders());
+    Map<String, @Nullable Object> body =
+        new LinkedHashMap<>(Answer.object("code", code, "message", text, "description", text));
+    body.putAll(more);
+    return new Answer(status, body, allHeaders());
   }
 
   /** Who may try again is told when. */
