@@ -9,6 +9,7 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
+import io.starling.administration.Precondition;
 import io.starling.contracts.ToolKind.Tool;
 import io.starling.contracts.model.Contract;
 import io.starling.contracts.model.ContractReader;
@@ -141,7 +142,8 @@ final class ContractFeature implements Feature {
             ofRealm("tool.load", this::loadTools, document("descriptions"))
                 .accepts("ToolDocument | ToolDocument[]")
                 .returns("string[]")
-                .keywords(flag("strict"), flag("force"))
+                .keywords(
+                    flag("strict"), flag("force"), Precondition.ONLY_NEW, Precondition.REPLACES)
                 .tells("tool.loaded")
                 .at("POST /realms/{realm}/tools")));
     all.addAll(rules.procedures());

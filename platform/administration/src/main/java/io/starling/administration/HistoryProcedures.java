@@ -77,7 +77,7 @@ final class HistoryProcedures {
         ofRealm("history.set", this::set, object("history"))
             .accepts("HistoryDocument")
             .returns(SETTINGS_SHAPE)
-            .keywords(flag(FORCE))
+            .keywords(flag(FORCE), Precondition.ONLY_NEW, Precondition.REPLACES)
             .tells("history.updated")
             .at("PUT " + histories),
         ofRealm("history.list", this::list).returns("History[]").inPages().at("GET " + histories),
@@ -99,6 +99,7 @@ final class HistoryProcedures {
     // A call of its own, so that the document's warnings are not reported twice.
     AdminCall trial = new AdminCall(call.call(), call.realm(), List.of(call.dict(0)));
     HistorySettings requested = context.documents(trial, call.realm()).history(trial.dict(0));
+    checkPrecondition(call, call.realm(), requested);
     dependents(call).checkDelays(requested);
     Losses losses =
         guard.ofKeeping(call.realm(), call.realm().definition().histories().with(requested));
@@ -110,6 +111,7 @@ final class HistoryProcedures {
                 draft -> {
                   Realm in = call.realm(draft);
                   HistorySettings history = context.documents(call, in).history(call.dict(0));
+                  checkPrecondition(call, in, history);
                   draft.define(
                       in.definition().withHistories(in.definition().histories().with(history)));
                   return history;
@@ -124,6 +126,11 @@ final class HistoryProcedures {
       call.warn(RealmDefinition.notInherited(call.realm().uri().text(), "event_history"));
     }
     return ObjectForms.history(saved);
+  }
+
+  private static void checkPrecondition(AdminCall call, Realm realm, HistorySettings history) {
+    boolean exists = realm.definition().histories().find(name(history)) != null;
+    Precondition.check(call, "history", history.uri().text(), exists);
   }
 
   private HistoryDependents dependents(AdminCall call) {

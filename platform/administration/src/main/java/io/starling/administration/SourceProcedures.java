@@ -1,6 +1,7 @@
 package io.starling.administration;
 
 import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
@@ -14,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,7 @@ final class SourceProcedures {
         ofRealm("source.add", this::add, object("source"))
             .accepts("SourceDocument")
             .returns(Views.SOURCE_SHAPE)
+            .keywords(Precondition.ONLY_NEW)
             .tells("source.added")
             .at("POST /realms/{realm}/sources")
             .alsoInBondy("security.add_source"),
@@ -45,7 +49,7 @@ final class SourceProcedures {
                 text("cidr"),
                 text("authmethod").optional())
             .returnsNothing()
-            .keywords(text("listener"), text("path"))
+            .keywords(text("listener"), text("path"), flag("exact"))
             .tells("source.deleted")
             .at("DELETE /realms/{realm}/users/{name}/sources")
             .alsoInBondy("security.delete_source"),
@@ -73,7 +77,12 @@ final class SourceProcedures {
         present -> {
           List<Source> all = new ArrayList<>(present);
           for (Source source : added) {
-            all.removeIf(other -> other.place().equals(source.place()));
+            boolean existed = all.removeIf(other -> other.place().equals(source.place()));
+            Precondition.check(
+                call,
+                "source",
+                "for " + source.who() + " by " + source.method().wireName(),
+                existed);
             all.add(source);
           }
           return all;
@@ -83,42 +92,39 @@ final class SourceProcedures {
 
   /**
    * Removes the sources of a user and a network, all or those of one method. A source for all
-   * addresses is listed as one for 0.0.0.0/0, and deleted as such.
+   * addresses is listed as one for 0.0.0.0/0, and deleted as such. With {@code exact}, it removes
+   * one source, and a missing listener or path means that the source has none.
    */
   private @Nullable Object delete(AdminCall call) {
     Role who = who(call);
     Cidr network = network(call.text(1));
     boolean isEverywhere = network.toString().equals(Views.EVERYWHERE);
     String method = call.has(2) ? call.text(2) : null;
-    Object listener = call.call().kwargs().get("listener");
-    Object path = call.call().kwargs().get("path");
+    String listener = call.textKeyword("listener");
+    String path = call.textKeyword("path");
+    boolean isExact = call.flagKeyword("exact");
+    BiPredicate<@Nullable String, @Nullable String> fits =
+        (given, actual) -> given == null ? !isExact || actual == null : given.equals(actual);
+    Predicate<Source> isNamed =
+        source -> {
+          ListenerLogin login = source.login();
+          return source.who().equals(who)
+              && (source.network() == null ? isEverywhere : source.network().equals(network))
+              && (method == null || source.method().wireName().equals(method))
+              && fits.test(listener, login == null ? null : login.listener())
+              && fits.test(path, login == null ? null : login.path());
+        };
     change(
         call,
         present -> {
-          List<Source> kept =
-              present.stream()
-                  .filter(
-                      source ->
-                          !(source.who().equals(who)
-                              && (source.network() == null
-                                  ? isEverywhere
-                                  : source.network().equals(network))
-                              && (method == null || source.method().wireName().equals(method))
-                              && isOn(source.login(), listener, path)))
-                  .toList();
-          if (kept.size() == present.size()) {
+          List<Source> named =
+              present.stream().filter(isNamed).limit(isExact ? 1 : present.size()).toList();
+          if (named.isEmpty()) {
             throw new AdminException("no_such_source", "there is no such source");
           }
-          return kept;
+          return present.stream().filter(source -> !named.contains(source)).toList();
         });
     return null;
-  }
-
-  /** Returns whether a source has the listener and the path, as far as they are given. */
-  private static boolean isOn(
-      @Nullable ListenerLogin login, @Nullable Object listener, @Nullable Object path) {
-    return (listener == null || (login != null && listener.equals(login.listener())))
-        && (path == null || (login != null && path.equals(login.path())));
   }
 
   private void change(AdminCall call, UnaryOperator<List<Source>> change) {

@@ -9,6 +9,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.Precondition;
 import io.starling.events.consumer.definition.ConsumerAccess;
 import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.Definition;
@@ -64,13 +65,17 @@ final class ConsumerProcedures {
         ofRealm("consumer.create", this::create, object("consumer"))
             .accepts("ConsumerChanges {...ConsumerDocument?, name: string}")
             .returns("ConsumerView")
-            .keywords(flag(ConsumerEdits.TAKE_OVER), flag(FORCE))
+            .keywords(
+                flag(ConsumerEdits.TAKE_OVER),
+                flag(FORCE),
+                Precondition.ONLY_NEW,
+                Precondition.REPLACES)
             .tells("consumer.created")
             .at("POST " + all, "name"),
         ofRealm("consumer.load", this::load, document("consumer"))
             .accepts(DocumentShapes.input(documents.kind()))
             .returns(DocumentShapes.loaded(documents.kind()))
-            .keywords(flag("strict"), flag(FORCE))
+            .keywords(flag("strict"), flag(FORCE), Precondition.ONLY_NEW, Precondition.REPLACES)
             .tells("consumer.loaded")
             .at("PUT " + all),
         ofRealm("consumer.seek", this::seek, text("name"), text("start"))
@@ -99,8 +104,10 @@ final class ConsumerProcedures {
             PAUSED, ConsumerKind.RUN_AS, ConsumerKind.RUN_AS_ROLE, ConsumerKind.RUN_AS_DELETED)) {
       others.put(key, fields.remove(key));
     }
-    Document<Definition> before =
-        documents.find(call.realm().uri(), String.valueOf(fields.get("name")));
+    String name = String.valueOf(fields.get("name"));
+    Document<Definition> before = documents.find(call.realm().uri(), name);
+    // Before parsing, which would report the missing keys of a deleted consumer.
+    Precondition.check(call, "consumer", name, before != null);
     if (before != null) {
       access.checkEdit(call, before.content());
       if (fields.get("start") != null) {

@@ -2,6 +2,7 @@ package io.starling.kit.document;
 
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
+import io.starling.administration.Precondition;
 import io.starling.documents.Findings;
 import io.starling.kit.document.DocumentKind.Scope;
 import io.starling.kit.document.DocumentMemory.Measured;
@@ -369,6 +370,7 @@ public final class DocumentEditor<T> {
       throw new IllegalArgumentException(String.join("\n", parsed.warnings()));
     }
     List<Edit<T>> edits = parsed.items().stream().map(item -> edit(item, request)).toList();
+    edits.forEach(this::checkPrecondition);
     handler.prepareAll(edits);
     for (Edit<T> edit : edits) {
       Uri realm = edit.document().realm();
@@ -377,6 +379,16 @@ public final class DocumentEditor<T> {
       }
     }
     return new Plan<>(new ArrayList<>(edits), new ArrayList<>(parsed.warnings()), parsed.isList());
+  }
+
+  private void checkPrecondition(Edit<T> edit) {
+    AdminCall call = edit.call();
+    if (call != null) {
+      String name = kind.nameOf(edit.document().id());
+      boolean exists =
+          edit.before() != null || store.findDisabled(edit.document().realm(), name) != null;
+      Precondition.check(call, kind.noun(), name, exists);
+    }
   }
 
   Edit<T> edit(ParsedDocuments.Item<T> item, Request request) {

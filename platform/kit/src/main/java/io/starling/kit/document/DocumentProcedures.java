@@ -7,6 +7,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
+import io.starling.administration.Precondition;
 import io.starling.kit.document.DocumentEditor.Plan;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentKind.Scope;
@@ -45,7 +46,7 @@ final class DocumentProcedures<T> {
     add("load", this::load, document(kind.argument()))
         .accepts(DocumentShapes.input(kind))
         .returns(DocumentShapes.loaded(kind))
-        .keywords(flag("strict"), flag("force"))
+        .keywords(flag("strict"), flag("force"), Precondition.ONLY_NEW, Precondition.REPLACES)
         .tells(kind.name() + ".loaded")
         .at("POST " + all, kind.key(), kind.scope() == Scope.REALM ? "" : all);
     add("check", this::check, document(kind.argument()))
@@ -57,6 +58,7 @@ final class DocumentProcedures<T> {
     add("list", this::list)
         .returns(view + "[]")
         .inPagesBy(kind.columns().toArray(String[]::new))
+        .keywords(text("name"))
         .at("GET " + all);
     add("get", this::get, id).returns(view).at("GET " + one);
     add("delete", call -> change(Action.DELETE, call), id)
@@ -105,10 +107,13 @@ final class DocumentProcedures<T> {
   }
 
   private Object list(AdminCall call) {
-    return editor.visible(Request.of(call)).stream()
-        .sorted(Comparator.comparing(document -> kind.nameOf(document.id())))
-        .map(document -> view(document, call))
-        .toList();
+    Request request = Request.of(call);
+    String name = call.textKeyword("name");
+    return (name == null ? editor.visible(request) : editor.named(name, request))
+        .stream()
+            .sorted(Comparator.comparing(document -> kind.nameOf(document.id())))
+            .map(document -> view(document, call))
+            .toList();
   }
 
   private Object get(AdminCall call) {
