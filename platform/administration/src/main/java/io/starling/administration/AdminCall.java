@@ -124,6 +124,11 @@ public final class AdminCall {
     return Objects.requireNonNull(procedures).invoke(this, procedure, arguments, keywords);
   }
 
+  /** Returns {@link AdminProcedures#deniedTo} this caller. The call must be about its own realm. */
+  List<String> deniedProcedures() {
+    return Objects.requireNonNull(procedures).deniedTo(call, realm);
+  }
+
   void invokeWith(AdminProcedures all) {
     procedures = all;
   }
@@ -152,6 +157,18 @@ public final class AdminCall {
   /** Adds a warning to the answer of a call that succeeds. */
   public void warn(String warning) {
     remark(List.of(warning));
+  }
+
+  /** Warns that the realm's grants or sources restrict nothing, if its security is off. */
+  void warnIfOpen(String rules) {
+    if (!realm.isSecurityEnabled()) {
+      warn(
+          "security is off in "
+              + realm
+              + ", so anyone can join and do anything, whatever its "
+              + rules
+              + " are");
+    }
   }
 
   /** Warns of a change that was refused, or that a preview expects to be refused. */

@@ -505,40 +505,9 @@ public final class AdminProcedures implements Services {
       checkNumber(procedure, args);
       return new AdminCall(call, own, args);
     }
-    if (!own.isSecurityEnabled() && !call.principal().rights().equals(Principal.Rights.RECOVERY)) {
-      throw new AdminException(
-          AdminException.NOT_AUTHORIZED,
-          "this realm has security disabled; it is administered from the realm " + masterRealm);
-    }
-    if (procedure.scope() == Scope.OWN) {
-      if (context.userOf(call) == null) {
-        throw new AdminException(
-            AdminException.NOT_AUTHORIZED,
-            "allowed only for users of the realm, not for anonymous or externally"
-                + " authenticated clients");
-      }
-    }
-    GrantRule rule = procedure.scope().grantRule();
-    if (rule.isStrict() && !context.isAdministrator(own, call.principal(), call.procedure())) {
-      throw new AdminException(
-          AdminException.NOT_AUTHORIZED, "the caller needs " + rule.describe(call.procedure()));
-    }
-    if (procedure.needsPayloadGrant()
-        && !context.isAdministrator(own, call.principal(), TraceProcedures.PAYLOADS)) {
-      throw TraceProcedures.withoutPayloadGrant();
-    }
-    if (procedure.needsUserUpdateGrant() && !context.mayForOthers(call)) {
-      throw new AdminException(
-          AdminException.NOT_AUTHORIZED,
-          "acting as a user needs a wamp.call grant that names starling.user.update");
-    }
-    if (procedure.scope() == Scope.MASTER) {
-      if (!isMaster) {
-        throw new AdminException(
-            AdminException.NOT_AUTHORIZED,
-            "only sessions of the realm " + masterRealm + " may call this procedure");
-      }
-    } else if (!args.isEmpty()
+    checkPermission(procedure, call.procedure(), own, call);
+    if (procedure.scope() != Scope.MASTER
+        && !args.isEmpty()
         && args.getFirst() instanceof String name
         && procedure.takes(args.size() - 1)) {
       boolean mayName = isMaster || own.uri().text().equals(name);
@@ -563,6 +532,66 @@ public final class AdminProcedures implements Services {
     }
     checkNumber(procedure, args);
     return new AdminCall(call, own, args);
+  }
+
+  /** Refuses a caller from the realm {@code own} who may not call a procedure by this URI. */
+  private void checkPermission(AdminProcedure procedure, Uri uri, Realm own, ServiceCall call) {
+    if (!own.isSecurityEnabled() && !call.principal().rights().equals(Principal.Rights.RECOVERY)) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "this realm has security disabled; it is administered from the realm " + masterRealm);
+    }
+    if (procedure.scope() == Scope.OWN && context.userOf(call) == null) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "allowed only for users of the realm, not for anonymous or externally"
+              + " authenticated clients");
+    }
+    GrantRule rule = procedure.scope().grantRule();
+    if (rule.isStrict() && !context.isAdministrator(own, call.principal(), uri)) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED, "the caller needs " + rule.describe(uri));
+    }
+    if (procedure.needsPayloadGrant()
+        && !context.isAdministrator(own, call.principal(), TraceProcedures.PAYLOADS)) {
+      throw TraceProcedures.withoutPayloadGrant();
+    }
+    if (procedure.needsUserUpdateGrant() && !context.mayForOthers(call)) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "acting as a user needs a wamp.call grant that names starling.user.update");
+    }
+    if (procedure.scope() == Scope.MASTER && !call.realm().equals(masterRealm)) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "only sessions of the realm " + masterRealm + " may call this procedure");
+    }
+  }
+
+  /**
+   * Returns the names of the procedures that a caller may not call, or only for their own user.
+   * {@code trace.payload} stands for the grant to see payloads.
+   */
+  List<String> deniedTo(ServiceCall call, Realm own) {
+    List<String> denied = new ArrayList<>();
+    for (AdminProcedure procedure : declared) {
+      if (procedure.scope() != Scope.SELF && !administers(procedure, own, call)) {
+        denied.add(procedure.name());
+      }
+    }
+    if (!context.isAdministrator(own, call.principal(), TraceProcedures.PAYLOADS)) {
+      denied.add(TraceProcedures.PAYLOADS.text().substring(OURS.length()));
+    }
+    return denied;
+  }
+
+  private boolean administers(AdminProcedure procedure, Realm own, ServiceCall call) {
+    try {
+      checkPermission(procedure, Uri.of(OURS + procedure.name()), own, call);
+      return procedure.scope() != Scope.OWN || context.mayForOthers(call);
+    } catch (AdminException _) {
+      return false;
+    }
   }
 
   private static void checkNumber(AdminProcedure procedure, List<?> args) {

@@ -89,7 +89,10 @@ final class MetaApiProcedures {
             .at("GET /realms/{realm}/top"),
         ofRealm("session.count", call -> ask(call, SESSION + "count")).returns("integer"),
         ofSession("session.self", this::self)
-            .returns("OwnSession {...Session, x_authroles: string[], x_meta: {*: any}}")
+            .returns(
+                "OwnSession {...Session, x_authroles: string[], x_meta: {*: any}, x_denied?:"
+                    + " string[]}")
+            .keywords(Argument.flag("denied"))
             .at("GET /session"),
         ofRealm("session.list", this::sessions)
             .returns(LISTED_SESSION_SHAPE + "[]")
@@ -262,6 +265,9 @@ final class MetaApiProcedures {
     User user = context.userOf(call.call());
     self.put("x_authroles", call.call().principal().authroles());
     self.put("x_meta", user == null ? Map.of() : user.meta());
+    if (call.flagKeyword("denied")) {
+      self.put("x_denied", call.deniedProcedures());
+    }
     return self;
   }
 

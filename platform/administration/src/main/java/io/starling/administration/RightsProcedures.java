@@ -78,7 +78,7 @@ final class RightsProcedures {
             .returnsNothing()
             .tells("grant.revoked")
             .at("PUT /realms/{realm}/grants"),
-        ofRealm("grant.list", call -> page(call, Views::grant))
+        ofRealm("grant.list", RightsProcedures::list)
             .returns(Views.GRANT_SHAPE + "[]")
             .inPages()
             .at("GET /realms/{realm}/grants"),
@@ -94,6 +94,11 @@ final class RightsProcedures {
             .returns(EXPLANATION_SHAPE)
             .keywords(ExternalUsers.GROUPS)
             .at("GET /realms/{realm}/users/{name}/rights"));
+  }
+
+  private static Object list(AdminCall call) {
+    call.warnIfOpen("grants");
+    return page(call, Views::grant);
   }
 
   private @Nullable Object create(AdminCall call) {

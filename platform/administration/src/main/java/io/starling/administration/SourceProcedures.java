@@ -53,7 +53,7 @@ final class SourceProcedures {
             .tells("source.deleted")
             .at("DELETE /realms/{realm}/users/{name}/sources")
             .alsoInBondy("security.delete_source"),
-        ofRealm("source.list", call -> page(call, Views::source))
+        ofRealm("source.list", SourceProcedures::list)
             .returns("Source[]")
             .inPages()
             .at("GET /realms/{realm}/sources")
@@ -61,6 +61,11 @@ final class SourceProcedures {
         ofRealm("source.match", this::match, text("name"), text("ip").optional())
             .returns("Source[]")
             .at("GET /realms/{realm}/users/{name}/sources"));
+  }
+
+  private static Object list(AdminCall call) {
+    call.warnIfOpen("sources");
+    return page(call, Views::source);
   }
 
   private Object add(AdminCall call) {
@@ -156,7 +161,7 @@ final class SourceProcedures {
    * first.
    */
   private Object match(AdminCall call) {
-    InetAddress address = call.has(1) ? address(call.text(1)) : null;
+    InetAddress address = call.has(1) ? address("argument 1", call.text(1)) : null;
     return call.realm().effectiveSources(who(call)).stream()
         .filter(source -> address == null || source.covers(address))
         .sorted(Comparator.comparingInt(Source::exactness).reversed())
@@ -164,11 +169,11 @@ final class SourceProcedures {
         .toList();
   }
 
-  private static InetAddress address(String text) {
+  static InetAddress address(String argument, String text) {
     try {
       return Cidr.address(text);
     } catch (IllegalArgumentException e) {
-      throw AdminException.invalid("argument 1: '" + text + "' " + e.getMessage());
+      throw AdminException.invalid(argument + ": '" + text + "' " + e.getMessage());
     }
   }
 

@@ -10,25 +10,38 @@ import io.starling.security.authorization.StrictGrant;
 import io.starling.security.authorization.Subjects;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.AuthMethod;
+import io.starling.security.model.ListenerLogin;
 import io.starling.security.model.Role;
+import io.starling.security.model.Source;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Checks whether a user can log in to a realm, and whether they have a permission. */
 record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) {
 
   private static final String ANONYMOUS = "anonymous";
+  private static final String ADD_SOURCE =
+      "add a source for one of the realm's authmethods with `starling source add`";
 
   /**
    * Adds the login check and the permission checks of a caller or publisher to a report.
    *
+   * @param address where the sender logs in from; null if that is not asked
    * @param groups the sender's groups as an external user, one set for each kind of session
    */
   void checkSender(
-      String name, List<Set<String>> groups, String permission, Uri uri, WhyReport report) {
+      String name,
+      @Nullable InetAddress address,
+      List<Set<String>> groups,
+      String permission,
+      Uri uri,
+      WhyReport report) {
     if (!realm.isSecurityEnabled()) {
       report.require(
           Check.passes("right", "security is off in " + realm + ", so everything is allowed"));
@@ -36,6 +49,9 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
     }
     Check login = groups.isEmpty() || !realm.allowsConnections() ? login(name) : external(name);
     report.require(login);
+    if (address != null && login.holds()) {
+      report.require(source(name, address));
+    }
     List<Check> permissions = permissions(name, groups, permission, uri);
     permissions.forEach(report::require);
     if (permissions.isEmpty() && login.holds()) {
@@ -127,10 +143,7 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
           "login", name + " is disabled", "starling user enable " + realm + " " + name);
     }
     if (realm.isSecurityEnabled() && !hasExternalUsers() && !hasSource(user)) {
-      return Check.fails(
-          "login",
-          "no source of " + realm + " admits " + name,
-          "add a source for one of the realm's authmethods with `starling source add`");
+      return Check.fails("login", "no source of " + realm + " admits " + name, ADD_SOURCE);
     }
     return mayLogIn(name);
   }
@@ -140,8 +153,42 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
   }
 
   private boolean hasSource(User user) {
-    return realm.effectiveSources(new Role.OfUser(user.username())).stream()
-        .anyMatch(source -> realm.effectiveMethods().contains(source.method()));
+    return realm.usableSources(new Role.OfUser(user.username())).findAny().isPresent();
+  }
+
+  private Check source(String name, InetAddress address) {
+    String who = name + " from " + address.getHostAddress();
+    List<String> ways =
+        sourcesOf(name)
+            .filter(source -> source.covers(address))
+            .map(WhyAccess::way)
+            .distinct()
+            .toList();
+    return ways.isEmpty()
+        ? Check.fails(
+            "source",
+            "no source admits " + who + " by a login method that the realm allows",
+            ADD_SOURCE)
+        : Check.passes("source", "sources admit " + who + " by " + String.join(", ", ways));
+  }
+
+  private Stream<Source> sourcesOf(String name) {
+    User user = realm.userByNameOrAlias(name);
+    if (user == null && name.equals(ANONYMOUS)) {
+      return realm
+          .usableSources(Role.ANONYMOUS)
+          .filter(source -> source.method() == AuthMethod.ANONYMOUS);
+    }
+    return realm
+        .usableSources(new Role.OfUser(user == null ? name : user.username()))
+        .filter(source -> source.method() != AuthMethod.ANONYMOUS)
+        .filter(source -> user == null || !source.admitsCertificatesWithoutAccount());
+  }
+
+  private static String way(Source source) {
+    ListenerLogin login = source.login();
+    return source.method().wireName()
+        + (login == null ? "" : " on the listener " + login.endpoint());
   }
 
   private boolean admitsAnonymous() {

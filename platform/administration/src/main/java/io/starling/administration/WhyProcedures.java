@@ -11,6 +11,7 @@ import io.starling.security.authorization.Subjects;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Permission;
 import io.starling.wamp.uri.Uri;
+import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The procedures {@code starling.why.event} and {@code starling.why.call}, which check rule by rule
@@ -32,15 +34,17 @@ record WhyProcedures(
     Quotas nodeQuotas,
     Supplier<Explainer> features) {
 
+  private static final String ADDRESS = "address";
+
   List<AdminProcedure> all() {
     return List.of(
         ofRealm("why.event", this::event, text("topic"), text("from"), text("to"))
             .returns(WhyReport.SHAPE)
-            .keywords(object("options"), ExternalUsers.GROUPS)
+            .keywords(object("options"), ExternalUsers.GROUPS, text(ADDRESS))
             .at("GET /realms/{realm}/why/event"),
         ofRealm("why.call", this::call, text("procedure"), text("as"))
             .returns("Verdict")
-            .keywords(ExternalUsers.GROUPS)
+            .keywords(ExternalUsers.GROUPS, text(ADDRESS))
             .at("GET /realms/{realm}/why/call"));
   }
 
@@ -93,12 +97,17 @@ record WhyProcedures(
     WhyReport report = new WhyReport();
     WhyAccess access = access(call.realm());
     List<Set<String>> groups = access.externals().groupsFor(call, sender);
-    access.checkSender(sender, groups, permission, uri, report);
+    access.checkSender(sender, address(call), groups, permission, uri, report);
     String limits = limits(call.realm(), access.rightsOf(sender, groups));
     if (!limits.isEmpty()) {
       report.note(Check.passes("limits", "the sender must stay within " + limits));
     }
     return report;
+  }
+
+  private static @Nullable InetAddress address(AdminCall call) {
+    String text = call.textKeyword(ADDRESS);
+    return text == null ? null : SourceProcedures.address(ADDRESS, text);
   }
 
   /** Lists the limits whose effect depends on the message, and on the messages before it. */

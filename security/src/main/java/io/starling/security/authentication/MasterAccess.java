@@ -110,7 +110,8 @@ public final class MasterAccess {
             .filter(user -> counts.test(user) && canLogIn(realm, user))
             .map(user -> new Rights(user.username(), Set.of(Roles.ALL)));
     Stream<Rights> ofOthers =
-        usableSources(realm, Role.ANONYMOUS)
+        realm
+            .usableSources(Role.ANONYMOUS)
             .flatMap(source -> externalGroups(realm, source, providerGroups))
             .distinct()
             .map(MasterAccess::asMemberOf);
@@ -127,15 +128,11 @@ public final class MasterAccess {
         && GRANTING.stream().anyMatch(it -> subject.allows(Permission.CALL, it, MatchPolicy.EXACT));
   }
 
-  private static Stream<Source> usableSources(Realm realm, Role who) {
-    return realm.effectiveSources(who).stream()
-        .filter(source -> realm.effectiveMethods().contains(source.method()));
-  }
-
   private static boolean canLogIn(Realm realm, User user) {
     User keeper = realm.keeper(user);
     return keeper != null
-        && usableSources(realm, new Role.OfUser(user.username()))
+        && realm
+            .usableSources(new Role.OfUser(user.username()))
             .filter(source -> !source.admitsCertificatesWithoutAccount())
             .anyMatch(source -> canProve(realm, keeper, source.method()));
   }

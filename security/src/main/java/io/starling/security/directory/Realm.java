@@ -360,6 +360,11 @@ public final class Realm {
     return found;
   }
 
+  /** Returns those {@link #effectiveSources} whose method the realm allows. */
+  public Stream<Source> usableSources(Role who) {
+    return effectiveSources(who).stream().filter(it -> effectiveMethods().contains(it.method()));
+  }
+
   // ---------------------------------------------------------------------------- writes
 
   void changed(long newVersion) {
