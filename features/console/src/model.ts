@@ -1918,6 +1918,7 @@ export type OwnSession = {
   session: number
   transport: { peer?: string; type: string }
   x_authroles: string[]
+  x_denied?: string[]
   x_drain?: { drained: boolean; open_invocations: number }
   x_meta: { [key: string]: unknown }
   [key: string]: unknown
