@@ -2,12 +2,19 @@
 import { parse } from './json'
 import type { Results } from './model'
 
+/** How to get past a refusal: repeat the request with `force`, or after another call. */
+export type Remedy = { reason: string } & (
+  | { force: true }
+  | { action: string; procedure: string; args: Arguments }
+)
+
 /** The node has refused a request, or could not be reached. */
 export class Refusal extends Error {
   constructor(
     readonly status: number,
     readonly code: string,
     message: string,
+    readonly remedy?: Remedy,
   ) {
     super(message)
   }
@@ -37,7 +44,7 @@ export interface Answer<T> {
 }
 
 type Arguments = unknown[]
-type Keywords = Record<string, unknown>
+export type Keywords = Record<string, unknown>
 
 interface Asked {
   procedure: string
@@ -51,6 +58,7 @@ interface Body {
   kwargs: { durability?: string; warnings?: string[] }
   code?: string
   message?: string
+  remedy?: Remedy
 }
 
 const EVENTS = 'text/event-stream'
@@ -220,7 +228,7 @@ async function answerOf<T>(response: Response): Promise<Answer<T>> {
     .catch(() => undefined)
   if (!response.ok || !body) {
     const text = body?.message ?? `The node responded with status ${response.status} and no message.`
-    throw new Refusal(response.status, body?.code ?? 'unknown', text)
+    throw new Refusal(response.status, body?.code ?? 'unknown', text, body?.remedy)
   }
   const warnings = [...(body.kwargs.durability ? [ALONE] : []), ...(body.kwargs.warnings ?? [])]
   return { value: body.args[0] as T, warnings }

@@ -441,7 +441,7 @@ longStep('what was made is deleted', async () => {
     await night.sees(empty);
   }
   await night.go(`realms/${REALM}/histories/${ORDERS}`);
-  await night.change('Delete', { 'If it has events': 'discard' });
+  await night.change('Delete', {}, 'Delete', 'Delete anyway');
   await night.sees('com.shop.invoices_failed');
   assert.deepEqual((await night.rows()).map(([topic]) => topic), ['com.shop.invoices', 'com.shop.invoices_failed']);
 });

@@ -119,7 +119,6 @@ export function BridgePage({ name }: { name: string }) {
               kind="bridge"
               args={[name]}
               isPaused={loaded.value.spans.some(({ state }) => state === 'paused')}
-              onDone={loaded.reload}
             >
               <p>Its connections close. Only events on durable topics are forwarded after it resumes.</p>
             </Pause>

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks'
-import { ask, call, Refusal } from '../api'
+import { ask, call } from '../api'
 import { find, present } from '../few'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { ConsumerView } from '../model'
-import { Act, Change, Force, Opener, Pause } from '../parts/change'
+import { Act, Change, changed, Opener, Pause } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Count, Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
@@ -81,7 +81,7 @@ const behind = ({ behind_since }: ConsumerView) => (behind_since ? when(Date.par
 export const nextAttempt = ({ next_attempt }: ConsumerView) => (next_attempt ? instant(next_attempt) : '–')
 
 /** Ends the delay of a consumer's failed events, if it has any. */
-function RetryNow({ realm, of, onDone }: { realm: string; of: ConsumerView; onDone: () => void }) {
+function RetryNow({ realm, of }: { realm: string; of: ConsumerView }) {
   return (
     of.next_attempt && (
       <Act
@@ -91,22 +91,13 @@ function RetryNow({ realm, of, onDone }: { realm: string; of: ConsumerView; onDo
         title={`Retry ${counted(of.retrying, 'failed event')} now?`}
         before={{ 'next attempt': nextAttempt(of) }}
         after={{ 'next attempt': 'now' }}
-        onDone={onDone}
       />
     )
   )
 }
 
 /** The last error of a consumer that has failed events, and their repair. */
-export function ConsumerProblem({
-  realm,
-  of,
-  onDone,
-}: {
-  realm: string
-  of: ConsumerView
-  onDone: () => void
-}) {
+export function ConsumerProblem({ realm, of }: { realm: string; of: ConsumerView }) {
   const { name, dead_letters, retrying, next_attempt, last_error } = of
   const mayReplay = useMay('consumer.dead_letter.replay')
   if (!dead_letters && !retrying && !next_attempt) {
@@ -122,7 +113,7 @@ export function ConsumerProblem({
       message={last_error ?? 'Events have failed.'}
       about={counts.filter(Boolean).join(' ')}
     >
-      <RetryNow realm={realm} of={of} onDone={onDone} />
+      <RetryNow realm={realm} of={of} />
       {dead_letters > 0 && mayReplay && (
         <a class="button" href={deadLettersOf(realm, name)}>
           Review and replay
@@ -154,9 +145,9 @@ export function Consumers({ realm }: { realm: string }) {
     <ListPage
       title="Consumers"
       about="A durable consumer calls a procedure with each event of a durable history, and retries failed calls."
-      adder={(onDone) => (
+      adder={() => (
         <Opener label="Add a consumer" does="consumer.create">
-          {(close) => <Edit realm={realm} close={close} onDone={onDone} />}
+          {(close) => <Edit realm={realm} close={close} />}
         </Opener>
       )}
       of="consumers"
@@ -194,13 +185,11 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
   )
   return (
     <>
-      <Heading text={name}>
-        {consumer.value && <Acts realm={realm} consumer={consumer.value} reload={consumer.reload} />}
-      </Heading>
+      <Heading text={name}>{consumer.value && <Acts realm={realm} consumer={consumer.value} />}</Heading>
       <Of loaded={consumer}>
         {(value) => (
           <>
-            <ConsumerProblem realm={realm} of={value} onDone={consumer.reload} />
+            <ConsumerProblem realm={realm} of={value} />
             <Remarks of={value.waits ? [value.waits.replace(/^until /, 'it waits until ')] : []} />
             <Facts
               of={[
@@ -244,29 +233,30 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
   )
 }
 
-function Acts({ realm, consumer, reload }: { realm: string; consumer: ConsumerView; reload: () => void }) {
-  const { name } = consumer
+function Acts({ realm, consumer }: { realm: string; consumer: ConsumerView }) {
+  const { name, topic, procedure } = consumer
   return (
     <>
       <Opener label="Edit" does="consumer.create">
-        {(close) => <Edit realm={realm} consumer={consumer} close={close} onDone={reload} />}
+        {(close) => <Edit realm={realm} consumer={consumer} close={close} />}
       </Opener>
       <Opener label="Seek" does="consumer.seek">
-        {(close) => <Seek realm={realm} consumer={consumer} close={close} onDone={reload} />}
+        {(close) => <Seek realm={realm} consumer={consumer} close={close} />}
       </Opener>
-      <Pause kind="consumer" args={[realm, name]} isPaused={consumer.paused} onDone={reload}>
+      <Pause kind="consumer" args={[realm, name]} isPaused={consumer.paused}>
         <p>Pending events remain available as long as their history retains them.</p>
       </Pause>
-      <Opener label="Delete" does="consumer.delete" isDanger>
-        {(close) => (
-          <Delete
-            realm={realm}
-            consumer={consumer}
-            close={close}
-            onDone={() => go(to('realms', realm, 'consumers'))}
-          />
-        )}
-      </Opener>
+      <Act
+        label="Delete"
+        does="consumer.delete"
+        args={[realm, name]}
+        title={`Delete the consumer “${name}”?`}
+        isDanger
+        before={{ name, topic, procedure }}
+        onDone={() => go(to('realms', realm, 'consumers'))}
+      >
+        <p>Its position is deleted. The events stay in their history.</p>
+      </Act>
     </>
   )
 }
@@ -274,20 +264,17 @@ function Acts({ realm, consumer, reload }: { realm: string; consumer: ConsumerVi
 interface Dialog {
   realm: string
   close: () => void
-  onDone: () => void
 }
 
-function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: ConsumerView }) {
+function Seek({ realm, consumer, close }: Dialog & { consumer: ConsumerView }) {
   const [start, setStart] = useState('')
-  const [force, setForce] = useState(false)
   return (
     <Change
       title={`Seek “${consumer.name}”`}
       verb="Seek"
       before={start ? { 'next event': consumer.behind_since ?? 'the next published event' } : {}}
       after={{ 'next event': start }}
-      apply={() => ask('consumer.seek', [realm, consumer.name, start], { force })}
-      onDone={onDone}
+      apply={(force) => ask('consumer.seek', [realm, consumer.name, start], force)}
       close={close}
     >
       <p>
@@ -295,26 +282,6 @@ function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: ConsumerV
         skipped.
       </p>
       <Text label="Continue from" hint={STARTS} value={start} onInput={setStart} />
-      <Force value={force} onChoose={setForce} />
-    </Change>
-  )
-}
-
-function Delete({ realm, consumer, close, onDone }: Dialog & { consumer: ConsumerView }) {
-  const { name, topic, procedure } = consumer
-  const [force, setForce] = useState(false)
-  return (
-    <Change
-      title={`Delete the consumer “${name}”?`}
-      verb="Delete"
-      isDanger
-      before={{ name, topic, procedure }}
-      apply={() => ask('consumer.delete', [realm, name], { force })}
-      onDone={onDone}
-      close={close}
-    >
-      <p>Its position is deleted. The events stay in their history.</p>
-      <Force value={force} onChoose={setForce} />
     </Change>
   )
 }
@@ -337,28 +304,22 @@ const OPTIONS = [
 ]
 
 /** Adds a consumer, or edits one, which goes on where it is. */
-function Edit({ realm, consumer, close, onDone }: Dialog & { consumer?: ConsumerView }) {
+function Edit({ realm, consumer, close }: Dialog & { consumer?: ConsumerView }) {
   const [before] = useState<Record<string, unknown>>(consumer ? settingsOf(consumer) : {})
   const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', ...before })
   const field = (key: string, isNumber = false) => ({
     value: String(after[key] ?? ''),
     onInput: (text: string) => setAfter({ ...after, [key]: (isNumber && Number(text)) || text || null }),
   })
-  const apply = async () => {
-    if (!consumer && (await find<ConsumerView>('consumer.list', [realm], 'name', String(after.name)))) {
-      throw new Refusal(409, 'already_exists', `the consumer “${after.name}” already exists`)
-    }
-    const changed = Object.entries(after).filter(([key, value]) => key === 'name' || value !== before[key])
-    return ask('consumer.create', [realm, Object.fromEntries(changed)])
-  }
+  const changes = { ...changed(before, after), name: after.name }
+  const precondition = consumer ? { replaces: consumer.name } : { only_new: true }
   return (
     <Change
       title={consumer ? `Edit “${consumer.name}”` : 'Add a consumer'}
       verb={consumer ? 'Save' : 'Add'}
       before={before}
       after={after}
-      apply={apply}
-      onDone={onDone}
+      apply={(force) => ask('consumer.create', [realm, changes], { ...precondition, ...force })}
       close={close}
     >
       {!consumer && <Text label="Name" {...field('name')} />}

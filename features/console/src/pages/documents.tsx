@@ -179,12 +179,7 @@ function One({ name, ...place }: Place & { name: string }) {
       <Heading text={name}>
         {document.value && <Edit {...place} name={name} present={document.value} onDone={document.reload} />}
         {stored && kind.pausable && (
-          <Pause
-            kind={kind.name}
-            args={[...args, name]}
-            isPaused={stored.paused === true}
-            onDone={status.reload}
-          >
+          <Pause kind={kind.name} args={[...args, name]} isPaused={stored.paused === true}>
             <p>The {kind.noun} stops on all nodes until it is resumed.</p>
           </Pause>
         )}

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { ask, call, Refusal } from '../api'
+import { ask, call } from '../api'
 import { present } from '../few'
 import { FRESH, useLoad } from '../load'
 import type { History } from '../model'
@@ -140,16 +140,12 @@ function Acts({ realm, history, reload }: { realm: string; history: History; rel
         after={{ events: 0 }}
         onDone={reload}
       >
-        <p>
-          All nodes delete the events, unless a consumer or bridge has not read them yet. This cannot be
-          undone.
-        </p>
+        <p>All nodes delete the events. This cannot be undone.</p>
       </Act>
       <Act
         label="Delete"
         does="history.delete"
         args={[realm, uri, match]}
-        forceLabel="If it has events"
         title={`Delete the history “${uri}”?`}
         isDanger
         before={{ uri, match, events }}
@@ -186,19 +182,16 @@ function Edit({
     isOptional: true,
   })
   const [uri, match] = [String(after.uri ?? ''), String(after.match)]
-  const apply = async () => {
-    if (!history && (await findHistory(realm, uri, match))) {
-      throw new Refusal(409, 'already_exists', `the history “${uri}” already exists`)
-    }
-    return ask('history.set', [realm, { ...changed(before, after), uri, match }])
-  }
+  const precondition = history ? { replaces: uri } : { only_new: true }
   return (
     <Change
       title={history ? `Edit “${uri}”` : 'Add a history'}
       verb={history ? 'Save' : 'Add'}
       before={before}
       after={after}
-      apply={apply}
+      apply={(force) =>
+        ask('history.set', [realm, { ...changed(before, after), uri, match }], { ...precondition, ...force })
+      }
       onDone={onDone}
       close={close}
     >

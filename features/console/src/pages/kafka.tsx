@@ -107,12 +107,7 @@ export function RulesPage({ id }: { id: string }) {
         {loaded.value && (
           <>
             <Edit rules={loaded.value.rules} onDone={loaded.reload} />
-            <Pause
-              kind="kafka"
-              args={[id]}
-              isPaused={loaded.value.status.paused ?? false}
-              onDone={loaded.reload}
-            >
+            <Pause kind="kafka" args={[id]} isPaused={loaded.value.status.paused ?? false}>
               <p>All nodes stop applying these rules.</p>
             </Pause>
             <Act

@@ -92,7 +92,6 @@ export function MqttSessionPage({ realm, id }: { realm: string; id: string }) {
             label="Delete"
             does="mqtt.session.delete"
             args={[realm, id]}
-            forceLabel="If messages are queued"
             title={`Delete the session of “${session.client_id}”?`}
             isDanger
             before={{ subscriptions: session.subscriptions, 'queued messages': session.queued }}

@@ -148,7 +148,6 @@ function Acts({ realm, reload }: { realm: Realm; reload: () => void }) {
         label="Delete"
         does="realm.delete"
         args={[realm.uri]}
-        forceLabel="If it has users or data"
         title={`Delete the realm “${realm.uri}”?`}
         isDanger
         before={{ uri: realm.uri, description: realm.description }}

@@ -4,7 +4,7 @@ import { present } from '../few'
 import { textsOf, WEBHOOK_PREFIX } from '../integrations'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { AddedWebhook, ConsumerView, WebhookAttempt } from '../model'
-import { Act, Change, changed, Force, Opener } from '../parts/change'
+import { Act, Change, changed, Opener } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
@@ -135,7 +135,7 @@ export function WebhookPage({ realm, name }: { realm: string; name: string }) {
                 <PauseWebhook realm={realm} of={value} onDone={webhook.reload} />
               </Problem>
             ) : (
-              <ConsumerProblem realm={realm} of={value} onDone={webhook.reload} />
+              <ConsumerProblem realm={realm} of={value} />
             )}
             <Remarks of={value.waits && !value.paused ? [value.waits] : []} />
             <Facts
@@ -215,9 +215,17 @@ function Acts(action: Action) {
         {(close) => <Edit realm={realm} webhook={of} close={close} onDone={onDone} />}
       </Opener>
       <PauseWebhook {...action} />
-      <Opener label="Delete" does="webhook.remove" isDanger>
-        {(close) => <Delete realm={realm} of={of} close={close} />}
-      </Opener>
+      <Act
+        label="Delete"
+        does="webhook.remove"
+        args={[realm, of.webhook]}
+        title={`Delete the webhook “${of.webhook}”?`}
+        isDanger
+        before={{ topic: of.topic, url: of.url }}
+        onDone={() => go(to('realms', realm, 'webhooks'))}
+      >
+        <p>Its generated signing keys are deleted too.</p>
+      </Act>
     </>
   )
 }
@@ -247,32 +255,6 @@ function PauseWebhook({ realm, of: { name, webhook, paused, isConnectorPaused },
         </Change>
       )}
     </Opener>
-  )
-}
-
-function Delete({
-  realm,
-  of: { webhook, topic, url },
-  close,
-}: {
-  realm: string
-  of: Webhook
-  close: () => void
-}) {
-  const [force, setForce] = useState(false)
-  return (
-    <Change
-      title={`Delete the webhook “${webhook}”?`}
-      verb="Delete"
-      isDanger
-      before={{ topic, url }}
-      apply={() => ask('webhook.remove', [realm, webhook], { force })}
-      onDone={() => go(to('realms', realm, 'webhooks'))}
-      close={close}
-    >
-      <p>Its generated signing keys are deleted too.</p>
-      <Force value={force} onChoose={setForce} />
-    </Change>
   )
 }
 

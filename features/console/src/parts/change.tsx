@@ -1,11 +1,10 @@
 // Whatever changes something shows first what will be different.
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { type Answer, ask, type Refusal } from '../api'
-import { asRefusal } from '../load'
+import { type Answer, ask, type Keywords, type Refusal, type Remedy } from '../api'
+import { asRefusal, refresh } from '../load'
 import { useMay } from '../rights'
-import { labelOf, plain } from '../text'
-import { Choice } from './fields'
+import { labelOf, plain, sentence } from '../text'
 import { Failure } from './page'
 
 /** A button that opens a dialog, for those who may do what it is for. */
@@ -39,61 +38,34 @@ export function Act({
   label,
   does,
   args,
-  forceLabel,
+  keywords,
   children,
   ...change
 }: {
   label: string
   does: string
   args: unknown[]
-  /** Offers the keyword `force` under this label. */
-  forceLabel?: string
+  keywords?: Keywords
   title: string
   isDanger?: boolean
   before?: object
   after?: object
-  onDone: () => void
+  onDone?: () => void
   children?: ComponentChildren
 }) {
-  const [force, setForce] = useState(false)
   return (
     <Opener label={label} does={does} isDanger={change.isDanger ?? false}>
       {(close) => (
         <Change
           {...change}
-          onDone={() => change.onDone()}
           verb={label}
-          apply={() => ask(does, args, force ? { force } : {})}
-          close={() => {
-            setForce(false)
-            close()
-          }}
+          apply={(force) => ask(does, args, { ...keywords, ...force })}
+          close={close}
         >
           {children}
-          {forceLabel && <Force label={forceLabel} value={force} onChoose={setForce} />}
         </Change>
       )}
     </Opener>
-  )
-}
-
-/** Lets the user allow a change that discards data. */
-export function Force({
-  label = 'If unprocessed events would be lost',
-  value,
-  onChoose,
-}: {
-  label?: string
-  value: boolean
-  onChoose: (force: boolean) => void
-}) {
-  return (
-    <Choice
-      label={label}
-      of={['refuse', 'discard']}
-      value={value ? 'discard' : 'refuse'}
-      onChoose={(choice) => onChoose(choice === 'discard')}
-    />
   )
 }
 
@@ -102,14 +74,12 @@ export function Pause({
   kind,
   args,
   isPaused,
-  onDone,
   children,
 }: {
   kind: string
   /** The last one is its name. */
   args: string[]
   isPaused: boolean
-  onDone: () => void
   /** What a pause means. */
   children: ComponentChildren
 }) {
@@ -123,14 +93,13 @@ export function Pause({
       title={`${label} “${args.at(-1)}”?`}
       before={{ paused: isPaused }}
       after={{ paused: !isPaused }}
-      onDone={onDone}
     >
       {!isPaused && children}
     </Act>
   )
 }
 
-/** A change that is not made until one has seen what it does. */
+/** A change that is not made until one has seen what it does. Afterwards, the whole page loads again. */
 export function Change<T>({
   title,
   verb,
@@ -153,8 +122,9 @@ export function Change<T>({
   after?: object
   /** Shows what changes, in place of these two. */
   difference?: ComponentChildren
-  apply: () => Promise<Answer<T>>
-  onDone: (result?: T) => void
+  /** Makes the change. If its procedure takes `force`, it must pass these keywords on. */
+  apply: (force: { force?: true }) => Promise<Answer<T>>
+  onDone?: (result?: T) => void
   close: () => void
   children?: ComponentChildren
 }) {
@@ -165,17 +135,18 @@ export function Change<T>({
   const [isBusy, setBusy] = useState(false)
   useEffect(() => dialog.current?.showModal(), [])
 
-  const submit = async (event: Event) => {
-    event.preventDefault()
+  const attempt = async (remedy?: Remedy) => {
     setBusy(true)
     setFailure(undefined)
     try {
-      const answer = await apply()
+      if (remedy && 'procedure' in remedy) {
+        await ask(remedy.procedure, remedy.args)
+      }
+      const answer = await apply(remedy && 'force' in remedy ? { force: true } : {})
       setAnswered(answer)
       if (!answer.warnings.length) {
         dialog.current?.close() // It gives the focus back to its button.
-        onDone(answer.value)
-        close()
+        finish(answer)
       }
     } catch (refused) {
       setFailure(asRefusal(refused))
@@ -183,13 +154,26 @@ export function Change<T>({
     setBusy(false)
   }
 
-  // What is done may take the dialog away with it, so remarks are read first.
-  const leave = () => {
-    if (warnings.length) {
-      onDone(answered?.value)
+  const submit = (event: Event) => {
+    event.preventDefault()
+    attempt()
+  }
+
+  const finish = (answer?: Answer<T>) => {
+    if (answer) {
+      onDone?.(answer.value)
     }
+    refresh()
     close()
   }
+
+  // What is done may take the dialog away with it, so remarks are read first.
+  // A refusal often means that the page is out of date.
+  const leave = () => (warnings.length || failure ? finish(answered) : close())
+
+  // A remedy holds only for the input that was refused.
+  const remedy = failure?.remedy
+  const onInput = () => remedy && setFailure(undefined)
 
   return (
     <dialog
@@ -198,7 +182,7 @@ export function Change<T>({
       onClose={leave}
       aria-labelledby="change"
     >
-      <form onSubmit={submit}>
+      <form onSubmit={submit} onInput={onInput}>
         <h2 id="change">{title}</h2>
         {warnings.length ? (
           <div class="note warning" role="status">
@@ -213,7 +197,18 @@ export function Change<T>({
             {difference ?? <Difference before={before ?? {}} after={after ?? {}} />}
           </>
         )}
-        {failure && <Failure refusal={failure} />}
+        {remedy ? (
+          <div class="note warning" role="alert">
+            <p>
+              <strong>Nothing was changed.</strong> {sentence(remedy.reason)}
+            </p>
+            <button type="button" class={'force' in remedy ? 'danger' : ''} onClick={() => attempt(remedy)}>
+              {'force' in remedy ? `${verb} anyway` : `${remedy.action}, and try again`}
+            </button>
+          </div>
+        ) : (
+          failure && <Failure refusal={failure} />
+        )}
         <div class="actions">
           <button type="button" onClick={() => dialog.current?.close()} disabled={isBusy}>
             {warnings.length ? 'Close' : 'Cancel'}
