@@ -19,7 +19,14 @@ const example = (realm: string) => ({
   versions: {
     '1.0': {
       base_path: '/api',
-      paths: { '/hello': { get: { action: { type: 'wamp_call', procedure: 'com.example.hello' } } } },
+      paths: {
+        '/hello': {
+          get: {
+            action: { type: 'wamp_call', procedure: 'com.example.hello' },
+            response: { on_result: { body: '{{action.result.args |> head}}' } },
+          },
+        },
+      },
     },
   },
 })
@@ -40,9 +47,9 @@ const documentOf = ({ refused: _, ...document }: ApiView) => document
 const isOf = (realm: string) => (api: ApiView) => api.realm_uri === realm
 
 const findApi = async (realm: string, id: string) =>
-  (await call('api.list', [realm], { search: id })).filter(isOf(realm)).find((api) => api.id === id)
+  (await call('api.list', [realm], { name: id })).find(isOf(realm))
 
-function Edit({ realm, api, onDone }: { realm: string; api?: ApiView; onDone: () => void }) {
+function Edit({ realm, api }: { realm: string; api?: ApiView }) {
   return (
     <Opener label={api ? 'Edit' : 'Load an API'} does="api.load">
       {(close) => (
@@ -50,10 +57,14 @@ function Edit({ realm, api, onDone }: { realm: string; api?: ApiView; onDone: ()
           title={api ? `Edit “${api.id}”` : 'Load an API'}
           does="api.load"
           args={[realm]}
-          nameKey="id"
-          {...(api ? { present: documentOf(api) } : { example: example(realm) })}
-          find={(id) => findApi(realm, id).then((found) => found && documentOf(found))}
-          onDone={onDone}
+          edited={
+            api && {
+              name: api.id,
+              document: documentOf(api),
+              find: () => findApi(realm, api.id).then((found) => found && documentOf(found)),
+            }
+          }
+          example={example(realm)}
           close={close}
         />
       )}
@@ -66,7 +77,7 @@ export function Apis({ realm }: { realm: string }) {
     <ListPage
       title="APIs"
       about="Specifications that map HTTP requests to calls and events."
-      adder={(onDone) => <Edit realm={realm} onDone={onDone} />}
+      adder={() => <Edit realm={realm} />}
       of="APIs"
       columns={[
         {
@@ -96,7 +107,7 @@ export function ApiPage({ realm, id }: { realm: string; id: string }) {
       <Heading text={id}>
         {api.value && (
           <>
-            <Edit realm={realm} api={api.value} onDone={api.reload} />
+            <Edit realm={realm} api={api.value} />
             <Act
               label="Delete"
               does="api.delete"

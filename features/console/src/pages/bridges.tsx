@@ -22,7 +22,7 @@ const findBridge = (name: string) => find<BridgeView>('bridge.list', [], 'name',
 
 const allSpans = () => call('bridge.status')
 
-function Edit({ bridge, onDone }: { bridge?: BridgeView; onDone: () => void }) {
+function Edit({ bridge }: { bridge?: BridgeView }) {
   const { realm } = useWho()
   return (
     <Opener label={bridge ? 'Edit' : 'Load a bridge'} does="bridge.load">
@@ -30,10 +30,8 @@ function Edit({ bridge, onDone }: { bridge?: BridgeView; onDone: () => void }) {
         <EditDocument
           title={bridge ? `Edit “${bridge.name}”` : 'Load a bridge'}
           does="bridge.load"
-          nameKey="name"
-          {...(bridge ? { present: bridge } : { example: example(realm) })}
-          find={findBridge}
-          onDone={onDone}
+          edited={bridge && { name: bridge.name, document: bridge, find: () => findBridge(bridge.name) }}
+          example={example(realm)}
           close={close}
         >
           {bridge && <p>A secret that is shown as “(hidden)” keeps its value.</p>}
@@ -64,7 +62,7 @@ export function Bridges() {
     <ListPage
       title="Bridges"
       about="Topics and procedures that this cluster shares with others."
-      adder={(onDone) => <Edit onDone={onDone} />}
+      adder={() => <Edit />}
       of="bridges"
       seconds={FRESH}
       columns={[
@@ -114,7 +112,7 @@ export function BridgePage({ name }: { name: string }) {
       <Heading text={name}>
         {loaded.value && (
           <>
-            <Edit bridge={loaded.value.bridge} onDone={loaded.reload} />
+            <Edit bridge={loaded.value.bridge} />
             <Pause
               kind="bridge"
               args={[name]}

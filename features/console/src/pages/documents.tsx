@@ -7,7 +7,7 @@ import { isObject } from '../json'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { DocumentKind } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
-import { Document, EditDocument } from '../parts/document'
+import { Document, EditDocument, type Edited } from '../parts/document'
 import { FailedRows } from '../parts/failed-rows'
 import { type Labels, LabelTable } from '../parts/labels'
 import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
@@ -106,7 +106,7 @@ function All(place: Place) {
   return (
     <>
       <Heading text={title} about={about}>
-        <Edit {...place} onDone={statuses.reload} />
+        <Edit {...place} />
       </Heading>
       <Of loaded={statuses}>
         {(rows) => (
@@ -154,10 +154,8 @@ function columns(rows: Fields[], { kind, path }: Place): Column<Fields>[] {
 }
 
 /** Observers can list documents, but cannot call `get`. */
-const findDocument = ({ kind, args }: Place, name: string) =>
-  call<Fields[]>(`${kind.name}.list`, args, { search: name }).then((found) =>
-    found.find((document) => [kind.key, 'procedure', 'topic'].some((key) => document[key] === name)),
-  )
+const findDocument = async ({ kind, args }: Place, name: string) =>
+  (await call<Fields[]>(`${kind.name}.list`, args, { name })).at(0)
 
 function One({ name, ...place }: Place & { name: string }) {
   const { kind, args, path } = place
@@ -177,7 +175,12 @@ function One({ name, ...place }: Place & { name: string }) {
   return (
     <>
       <Heading text={name}>
-        {document.value && <Edit {...place} name={name} present={document.value} onDone={document.reload} />}
+        {document.value && (
+          <Edit
+            {...place}
+            edited={{ name, document: document.value, find: () => findDocument(place, name) }}
+          />
+        )}
         {stored && kind.pausable && (
           <Pause kind={kind.name} args={[...args, name]} isPaused={stored.paused === true}>
             <p>The {kind.noun} stops on all nodes until it is resumed.</p>
@@ -232,29 +235,19 @@ function One({ name, ...place }: Place & { name: string }) {
   )
 }
 
-function Edit({ name, onDone, ...place }: Place & { name?: string; present?: Fields; onDone: () => void }) {
-  const { kind, args } = place
-  const title = name ? `Edit “${name}”` : `Add ${/^[aeiou]/i.test(kind.noun) ? 'an' : 'a'} ${kind.noun}`
+function Edit({ kind, args, edited }: Place & { edited?: Edited<Fields> }) {
+  const title = edited
+    ? `Edit “${edited.name}”`
+    : `Add ${/^[aeiou]/i.test(kind.noun) ? 'an' : 'a'} ${kind.noun}`
+  const does = `${kind.name}.load`
   return (
-    <Opener label={name ? 'Edit' : title} does={`${kind.name}.load`}>
+    <Opener label={edited ? 'Edit' : title} does={does}>
       {(close) => {
-        const dialog = {
-          title,
-          args,
-          onDone,
-          close,
-          find: (wanted: string) => findDocument(place, wanted),
-          ...(place.present && { present: place.present }),
-        }
+        const dialog = { title, args, edited, close }
         return kind.name === 'graphql' ? (
           <EditSchema {...dialog} />
         ) : (
-          <EditDocument
-            {...dialog}
-            does={`${kind.name}.load`}
-            nameKey={kind.key}
-            example={kind.examples[0] ?? ''}
-          />
+          <EditDocument {...dialog} does={does} example={kind.examples[0] ?? ''} />
         )
       }}
     </Opener>

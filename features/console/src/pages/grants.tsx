@@ -18,7 +18,7 @@ export const MATCHES: [string, string][] = [
   ['wildcard', 'a pattern, such as com..name'],
 ]
 
-const columns = (realm: string, onChange: () => void): Column<Grant>[] => [
+const columns = (realm: string): Column<Grant>[] => [
   {
     title: 'Who',
     sort: 'roles',
@@ -34,9 +34,9 @@ const columns = (realm: string, onChange: () => void): Column<Grant>[] => [
     cell: ({ permissions, resources }) => (
       <>
         {plain(permissions)}
-        {resources.map(({ uri, match }) => (
-          <div key={`${match} ${uri}`}>
-            <Uri of={uri} /> <span class="quiet">{match}</span>
+        {resources.map((each) => (
+          <div key={resource(each)}>
+            <Uri of={resource(each)} />
           </div>
         ))}
       </>
@@ -53,7 +53,6 @@ const columns = (realm: string, onChange: () => void): Column<Grant>[] => [
         title={grant.effect === 'deny' ? 'Revoke this denial?' : 'Revoke this grant?'}
         isDanger
         before={{ ...grant, resources: grant.resources.map(resource) }}
-        onDone={onChange}
       >
         <p>It applies to the next message of open sessions.</p>
       </Act>
@@ -61,53 +60,41 @@ const columns = (realm: string, onChange: () => void): Column<Grant>[] => [
   },
 ]
 
-export const resource = ({ uri, match }: Grant['resources'][number]) => `${uri || '(everything)'} (${match})`
+export const resource = ({ uri, match }: Grant['resources'][number]) =>
+  !uri && match === 'prefix' ? 'everything' : uri && `${uri} (${match})`
 
 export function Grants({ realm }: { realm: string }) {
-  const [version, setVersion] = useState(0)
-  const reload = () => setVersion(version + 1)
   return (
     <>
       <Heading text="Grants">
         <Opener label="Add a grant" does="grant.create">
-          {(close) => <NewGrant realm={realm} of="" close={close} onDone={reload} />}
+          {(close) => <NewGrant realm={realm} of="" close={close} />}
         </Opener>
       </Heading>
       <List
         of="grants"
-        version={version}
-        columns={columns(realm, reload)}
+        columns={columns(realm)}
         load={(part) => call('grant.list', [realm], { ...part })}
-        empty="This realm has no grants, so only its administrators may do anything."
+        empty="This realm has no grants."
       />
     </>
   )
 }
 
 /** The few grants of one role. */
-export function GrantTable({
-  realm,
-  grants,
-  onChange,
-}: {
-  realm: string
-  grants: Grant[]
-  onChange: () => void
-}) {
-  return <Table columns={columns(realm, onChange)} rows={grants} />
+export function GrantTable({ realm, grants }: { realm: string; grants: Grant[] }) {
+  return <Table columns={columns(realm)} rows={grants} />
 }
 
 export function NewGrant({
   realm,
   of,
   close,
-  onDone,
 }: {
   realm: string
   /** Whose it is; empty when that is still to be said. */
   of: string
   close: () => void
-  onDone: () => void
 }) {
   const [roles, setRoles] = useState(of)
   const [permissions, setPermissions] = useState(['wamp.call'])
@@ -119,9 +106,8 @@ export function NewGrant({
     <Change
       title="Add a grant"
       verb="Add"
-      after={{ effect, role: roles, permissions, uri: uri && `${uri} (${match})` }}
+      after={{ effect, role: roles, permissions, uri: resource({ uri, match }) }}
       apply={() => ask('grant.create', [realm, grant])}
-      onDone={onDone}
       close={close}
     >
       <Text

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Group } from '../model'
-import { Act, Change, Opener } from '../parts/change'
+import { Act, Change, changed, Opener } from '../parts/change'
 import { Choices, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
@@ -14,9 +14,9 @@ export function Groups({ realm }: { realm: string }) {
   return (
     <ListPage
       title="Groups"
-      adder={(onDone) => (
+      adder={() => (
         <Opener label="Add a group" does="group.add">
-          {(close) => <EditGroup realm={realm} close={close} onDone={onDone} />}
+          {(close) => <EditGroup realm={realm} close={close} />}
         </Opener>
       )}
       of="groups"
@@ -36,41 +36,31 @@ export function Groups({ realm }: { realm: string }) {
 }
 
 /** Adds a group, or edits one. */
-function EditGroup({
-  realm,
-  group,
-  close,
-  onDone,
-}: {
-  realm: string
-  group?: Group
-  close: () => void
-  onDone: () => void
-}) {
+function EditGroup({ realm, group, close }: { realm: string; group?: Group; close: () => void }) {
   const others = useGroups(realm).filter((each) => each !== group?.name)
   const [name, setName] = useState(group?.name ?? '')
-  const [chosen, setChosen] = useState(group?.groups ?? [])
-  const groups = chosen.toSorted()
+  const [before] = useState(group ? { name, groups: group.groups } : {})
+  const [groups, setGroups] = useState(group?.groups ?? [])
+  const after = { name, groups }
+  const apply = async () =>
+    group
+      ? ask('group.update', [realm, name, changed(before, after, await call('group.get', [realm, name]))])
+      : ask('group.add', [realm, after])
   return (
     <Change
       title={group ? `Edit “${group.name}”` : 'Add a group'}
       verb={group ? 'Save' : 'Add'}
-      {...(group && { before: { name: group.name, groups: group.groups } })}
-      after={{ name, groups }}
-      apply={() =>
-        group
-          ? ask('group.update', [realm, group.name, { groups }])
-          : ask('group.add', [realm, { name, groups }])
-      }
-      onDone={onDone}
+      before={before}
+      after={after}
+      apply={apply}
       close={close}
     >
       {!group && <Text label="Name" value={name} onInput={setName} />}
       <Choices
         label="Parent groups (their grants are inherited)"
         of={others}
-        value={chosen}
-        onChoose={setChosen}
+        value={groups}
+        onChoose={setGroups}
         empty="There are no other groups."
       />
     </Change>
@@ -78,18 +68,14 @@ function EditGroup({
 }
 
 export function GroupPage({ realm, name }: { realm: string; name: string }) {
-  const [version, setVersion] = useState(0)
-  const group = useLoad(() => call('group.get', [realm, name]), [realm, name, version], FRESH)
-  const reload = () => setVersion(version + 1)
+  const group = useLoad(() => call('group.get', [realm, name]), [realm, name], FRESH)
   return (
     <>
       <Heading text={name}>
         {group.value && (
           <>
             <Opener label="Edit" does="group.update">
-              {(close) => (
-                <EditGroup realm={realm} group={group.value as Group} close={close} onDone={reload} />
-              )}
+              {(close) => <EditGroup realm={realm} group={group.value as Group} close={close} />}
             </Opener>
             <Act
               label="Delete"
@@ -117,7 +103,7 @@ export function GroupPage({ realm, name }: { realm: string; name: string }) {
       </Of>
       {group.value && (
         <>
-          <Granted realm={realm} name={name} kind="group" version={version} onChange={reload} />
+          <Granted realm={realm} name={name} kind="group" />
           <Section title="Members">
             <UserList realm={realm} group={name} />
           </Section>

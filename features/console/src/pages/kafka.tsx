@@ -24,7 +24,7 @@ const statuses = () => call('kafka.status')
 
 const State = ({ status }: { status: KafkaStatus | undefined }) => status && <Tag state={status.state} />
 
-function Edit({ rules, onDone }: { rules?: KafkaView; onDone: () => void }) {
+function Edit({ rules }: { rules?: KafkaView }) {
   const { realm } = useWho()
   return (
     <Opener label={rules ? 'Edit' : 'Load rules'} does="kafka.load">
@@ -32,10 +32,8 @@ function Edit({ rules, onDone }: { rules?: KafkaView; onDone: () => void }) {
         <EditDocument
           title={rules ? `Edit “${rules.id}”` : 'Load rules'}
           does="kafka.load"
-          nameKey="id"
-          {...(rules ? { present: rules } : { example: example(realm) })}
-          find={findRules}
-          onDone={onDone}
+          edited={rules && { name: rules.id, document: rules, find: () => findRules(rules.id) }}
+          example={example(realm)}
           close={close}
         />
       )}
@@ -54,7 +52,7 @@ export function KafkaRules() {
     <ListPage
       title="Kafka rules"
       about="Rules for writing to and reading from Kafka."
-      adder={(onDone) => <Edit onDone={onDone} />}
+      adder={() => <Edit />}
       of="rules"
       seconds={FRESH}
       columns={[
@@ -106,7 +104,7 @@ export function RulesPage({ id }: { id: string }) {
       <Heading text={id}>
         {loaded.value && (
           <>
-            <Edit rules={loaded.value.rules} onDone={loaded.reload} />
+            <Edit rules={loaded.value.rules} />
             <Pause kind="kafka" args={[id]} isPaused={loaded.value.status.paused ?? false}>
               <p>All nodes stop applying these rules.</p>
             </Pause>

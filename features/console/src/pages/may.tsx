@@ -187,13 +187,13 @@ const rule = ({ effect, permissions, resources, roles }: Grant) =>
   `${effect} ${plain(permissions)} on ${resources.map(resource).join(', ')} for ${plain(roles)}`
 
 /** Asks whether a user has a permission, and which grant decides. */
-export function Permission({ realm, user, version }: { realm: string; user: string; version: number }) {
+export function Permission({ realm, user }: { realm: string; user: string }) {
   const [permission, setPermission] = useState('wamp.call')
   const [uri, setUri] = useState('')
   const [asked, setAsked] = useState<string[]>()
   const answer = useLoad(
     async () => (asked ? { asked, why: await call('rbac.explain', [realm, user, ...asked]) } : null),
-    [realm, user, asked, version],
+    [realm, user, asked],
   )
   return (
     <>

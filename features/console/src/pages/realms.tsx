@@ -23,9 +23,9 @@ export function Realms() {
   return (
     <ListPage
       title="Realms"
-      adder={(onDone) => (
+      adder={() => (
         <Opener label="Add a realm" does="realm.create">
-          {(close) => <NewRealm close={close} onDone={onDone} />}
+          {(close) => <NewRealm close={close} />}
         </Opener>
       )}
       of="realms"
@@ -45,7 +45,7 @@ export function Realms() {
   )
 }
 
-function NewRealm({ close, onDone }: { close: () => void; onDone: () => void }) {
+function NewRealm({ close }: { close: () => void }) {
   const [uri, setUri] = useState('')
   const [description, setDescription] = useState('')
   const [authmethods, setMethods] = useState(['wampcra', 'password', 'ticket'])
@@ -56,7 +56,6 @@ function NewRealm({ close, onDone }: { close: () => void; onDone: () => void }) 
       verb="Add"
       after={realm}
       apply={() => ask('realm.create', [realm])}
-      onDone={onDone}
       close={close}
     >
       <Text label="URI" hint="Such as com.example.shop." value={uri} onInput={setUri} />
@@ -68,13 +67,11 @@ function NewRealm({ close, onDone }: { close: () => void; onDone: () => void }) 
 }
 
 export function RealmPage({ realm: uri }: { realm: string }) {
-  const [version, setVersion] = useState(0)
-  const realm = useLoad(() => call('realm.get', [uri]), [uri, version], FRESH)
+  const realm = useLoad(() => call('realm.get', [uri]), [uri], FRESH)
   const sessions = useLoad(() => call('session.count', [uri]), [uri])
-  const reload = () => setVersion(version + 1)
   return (
     <>
-      <Heading text={uri}>{realm.value && <Acts realm={realm.value} reload={reload} />}</Heading>
+      <Heading text={uri}>{realm.value && <Acts realm={realm.value} />}</Heading>
       <Of loaded={realm}>
         {(value) => (
           <>
@@ -138,11 +135,11 @@ function Issuers({ realm }: { realm: string }) {
   )
 }
 
-function Acts({ realm, reload }: { realm: Realm; reload: () => void }) {
+function Acts({ realm }: { realm: Realm }) {
   return (
     <>
       <Opener label="Edit" does="realm.update">
-        {(close) => <EditRealm realm={realm} close={close} onDone={reload} />}
+        {(close) => <EditRealm realm={realm} close={close} />}
       </Opener>
       <Act
         label="Delete"
@@ -159,7 +156,7 @@ function Acts({ realm, reload }: { realm: Realm; reload: () => void }) {
   )
 }
 
-function EditRealm({ realm, close, onDone }: { realm: Realm; close: () => void; onDone: () => void }) {
+function EditRealm({ realm, close }: { realm: Realm; close: () => void }) {
   const [description, setDescription] = useState(realm.description ?? '')
   const [connections, setConnections] = useState(String(realm.allow_connections))
   const [authmethods, setMethods] = useState(realm.authmethods)
@@ -168,23 +165,16 @@ function EditRealm({ realm, close, onDone }: { realm: Realm; close: () => void; 
     allow_connections: realm.allow_connections,
     authmethods: realm.authmethods,
   })
-  const after = {
-    description,
-    allow_connections: connections === 'true',
-    authmethods: METHODS.filter((method) => authmethods.includes(method)),
-  }
-  const isSame =
-    after.authmethods.length === before.authmethods.length &&
-    after.authmethods.every((each) => before.authmethods.includes(each))
-  const changes = isSame ? { ...after, authmethods: before.authmethods } : after
+  const after = { description, allow_connections: connections === 'true', authmethods }
+  const apply = async () =>
+    ask('realm.update', [realm.uri, changed(before, after, await call('realm.get', [realm.uri]))])
   return (
     <Change
       title={`Edit “${realm.uri}”`}
       verb="Save"
       before={before}
-      after={changes}
-      apply={() => ask('realm.update', [realm.uri, changed(before, changes)])}
-      onDone={onDone}
+      after={after}
+      apply={apply}
       close={close}
     >
       <Text label="Description" value={description} onInput={setDescription} isOptional />

@@ -5,7 +5,7 @@ import { Act, Change, Opener } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { List } from '../parts/list'
 import { Heading } from '../parts/page'
-import { plain } from '../text'
+import { labelOf, plain } from '../text'
 
 export const METHODS = [
   'password',
@@ -25,24 +25,40 @@ const EVERYWHERE = '0.0.0.0/0'
 
 export const from = (cidr: string) => (cidr === EVERYWHERE ? 'everywhere' : cidr)
 
+/** The fields that a source has besides its users, method and network. */
+const details = ({ listener, path, role, authid, authenticator }: Source) => ({
+  listener,
+  path,
+  group: role,
+  'anonymous name': authid,
+  authenticator: authenticator?.procedure,
+})
+
+const listed = (fields: object) =>
+  Object.entries(fields)
+    .filter(([, value]) => value)
+    .map(([key, value]) => (
+      <div key={key}>
+        {labelOf(key)}: {value}
+      </div>
+    ))
+
 export function Sources({ realm }: { realm: string }) {
-  const [version, setVersion] = useState(0)
-  const reload = () => setVersion(version + 1)
   return (
     <>
       <Heading text="Sources">
         <Opener label="Add a source" does="source.add">
-          {(close) => <NewSource realm={realm} close={close} onDone={reload} />}
+          {(close) => <NewSource realm={realm} close={close} />}
         </Opener>
       </Heading>
       <p class="quiet">Who may log in, by which method, and from where.</p>
       <List
         of="sources"
-        version={version}
         columns={[
           { title: 'Users', sort: 'usernames', cell: (source: Source) => plain(source.usernames) },
           { title: 'Login', sort: 'authmethod', cell: (source) => source.authmethod },
           { title: 'From', sort: 'cidr', cell: (source) => from(source.cidr) },
+          { title: 'Details', cell: (source) => listed(details(source)) },
           {
             title: 'Change',
             isAct: true,
@@ -50,11 +66,16 @@ export function Sources({ realm }: { realm: string }) {
               <Act
                 label="Delete"
                 does="source.delete"
-                args={[realm, ...[source.usernames].flat(), source.cidr, source.authmethod]}
+                args={[realm, ...source.usernames, source.cidr, source.authmethod]}
+                keywords={{ listener: source.listener, path: source.path, exact: true }}
                 title="Delete this source?"
                 isDanger
-                before={{ users: source.usernames, login: source.authmethod, from: from(source.cidr) }}
-                onDone={reload}
+                before={{
+                  users: source.usernames,
+                  login: source.authmethod,
+                  from: from(source.cidr),
+                  ...details(source),
+                }}
               >
                 <p>Open sessions stay; new ones need another source.</p>
               </Act>
@@ -62,13 +83,13 @@ export function Sources({ realm }: { realm: string }) {
           },
         ]}
         load={(part) => call('source.list', [realm], { ...part })}
-        empty="This realm has no sources, so no client can log in."
+        empty="This realm has no sources."
       />
     </>
   )
 }
 
-function NewSource({ realm, close, onDone }: { realm: string; close: () => void; onDone: () => void }) {
+function NewSource({ realm, close }: { realm: string; close: () => void }) {
   const [user, setUser] = useState('all')
   const [authmethod, setMethod] = useState('wampcra')
   const [cidr, setCidr] = useState('')
@@ -78,12 +99,12 @@ function NewSource({ realm, close, onDone }: { realm: string; close: () => void;
       verb="Add"
       after={{ users: user, login: authmethod, from: cidr || 'everywhere' }}
       apply={() =>
-        ask('source.add', [
-          realm,
-          { usernames: user === 'all' ? 'all' : [user], authmethod, ...(cidr && { cidr }) },
-        ])
+        ask(
+          'source.add',
+          [realm, { usernames: user === 'all' ? 'all' : [user], authmethod, ...(cidr && { cidr }) }],
+          { only_new: true },
+        )
       }
-      onDone={onDone}
       close={close}
     >
       <Text

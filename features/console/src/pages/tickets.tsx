@@ -1,4 +1,3 @@
-import { useState } from 'preact/hooks'
 import { call } from '../api'
 import type { Ticket } from '../model'
 import { Act } from '../parts/change'
@@ -19,12 +18,10 @@ export const Tickets = ({ realm }: { realm: string }) => (
 
 /** The tickets of a user. */
 export function TicketList({ realm, name }: { realm: string; name: string }) {
-  const [version, setVersion] = useState(0)
   return (
     <List
       of="tickets"
       isInside={name !== ALL}
-      version={version}
       columns={[
         {
           title: 'User',
@@ -49,7 +46,6 @@ export function TicketList({ realm, name }: { realm: string; name: string }) {
               title={`Revoke this ticket of “${ticket.authid}”?`}
               isDanger
               before={{ user: ticket.authid, issued: time(ticket.issued_at), ticket: ticket.id }}
-              onDone={() => setVersion(version + 1)}
             >
               <p>Sessions that logged in with this ticket are closed.</p>
             </Act>

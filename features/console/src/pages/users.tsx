@@ -16,26 +16,24 @@ import { TicketList } from './tickets'
 const state = (user: User) => <Tag state={user.enabled ? 'enabled' : 'disabled'} />
 
 export function Users({ realm }: { realm: string }) {
-  const [version, setVersion] = useState(0)
   return (
     <>
       <Heading text="Users">
         <Opener label="Add a user" does="user.add">
-          {(close) => <NewUser realm={realm} close={close} onDone={() => setVersion(version + 1)} />}
+          {(close) => <NewUser realm={realm} close={close} />}
         </Opener>
       </Heading>
-      <UserList realm={realm} version={version} />
+      <UserList realm={realm} />
     </>
   )
 }
 
 /** The users of a realm, or those of a group. */
-export function UserList({ realm, group, version = 0 }: { realm: string; group?: string; version?: number }) {
+export function UserList({ realm, group }: { realm: string; group?: string }) {
   return (
     <List
       of="users"
       isInside={group !== undefined}
-      version={version}
       columns={[
         {
           title: 'Name',
@@ -64,7 +62,7 @@ export function useGroups(realm: string): string[] {
   return groups.value?.map((group) => group.name) ?? []
 }
 
-function NewUser({ realm, close, onDone }: { realm: string; close: () => void; onDone: () => void }) {
+function NewUser({ realm, close }: { realm: string; close: () => void }) {
   const groups = useGroups(realm)
   const [username, setUsername] = useState('')
   const [password, setPassword] = useState('')
@@ -76,7 +74,6 @@ function NewUser({ realm, close, onDone }: { realm: string; close: () => void; o
       verb="Add"
       after={{ ...user, password: password && 'a new one' }}
       apply={() => ask('user.add', [realm, password ? { ...user, password } : user])}
-      onDone={onDone}
       close={close}
     >
       <Text label="Name" value={username} onInput={setUsername} />
@@ -102,14 +99,9 @@ function NewUser({ realm, close, onDone }: { realm: string; close: () => void; o
 
 export function UserPage({ realm, name }: { realm: string; name: string }) {
   const user = useLoad(() => call('user.get', [realm, name]), [realm, name], FRESH)
-  const [version, setVersion] = useState(0)
-  const reload = () => {
-    user.reload()
-    setVersion(version + 1)
-  }
   return (
     <>
-      <Heading text={name}>{user.value && <Acts realm={realm} user={user.value} reload={reload} />}</Heading>
+      <Heading text={name}>{user.value && <Acts realm={realm} user={user.value} />}</Heading>
       <Of loaded={user}>
         {(value) => (
           <Facts
@@ -133,9 +125,9 @@ export function UserPage({ realm, name }: { realm: string; name: string }) {
       {user.value && (
         <>
           <Section title="Check a permission">
-            <Permission realm={realm} user={name} version={version} />
+            <Permission realm={realm} user={name} />
           </Section>
-          <Granted realm={realm} name={name} kind="user" version={version} onChange={reload} />
+          <Granted realm={realm} name={name} kind="user" />
           <Section title="Sessions">
             <SessionList realm={realm} user={name} />
           </Section>
@@ -154,7 +146,7 @@ const GroupLink = ({ realm, name }: { realm: string; name: string }) => (
   </>
 )
 
-function Acts({ realm, user, reload }: { realm: string; user: User; reload: () => void }) {
+function Acts({ realm, user }: { realm: string; user: User }) {
   const { username, enabled } = user
   const label = enabled ? 'Disable' : 'Enable'
   return (
@@ -163,7 +155,7 @@ function Acts({ realm, user, reload }: { realm: string; user: User; reload: () =
         See their messages
       </a>
       <Opener label="Edit" does="user.update">
-        {(close) => <EditUser realm={realm} user={user} close={close} onDone={reload} />}
+        {(close) => <EditUser realm={realm} user={user} close={close} />}
       </Opener>
       <Act
         key={label}
@@ -173,7 +165,6 @@ function Acts({ realm, user, reload }: { realm: string; user: User; reload: () =
         title={`${label} “${username}”?`}
         before={{ enabled }}
         after={{ enabled: !enabled }}
-        onDone={reload}
       >
         {enabled && <p>All sessions of this user are closed, and their tickets are revoked.</p>}
       </Act>
@@ -192,30 +183,22 @@ function Acts({ realm, user, reload }: { realm: string; user: User; reload: () =
   )
 }
 
-function EditUser({
-  realm,
-  user,
-  close,
-  onDone,
-}: {
-  realm: string
-  user: User
-  close: () => void
-  onDone: () => void
-}) {
+function EditUser({ realm, user, close }: { realm: string; user: User; close: () => void }) {
   const groups = useGroups(realm)
   const [chosen, setChosen] = useState(user.groups)
   const [password, setPassword] = useState('')
   const [before] = useState({ groups: user.groups })
-  const after = { groups: chosen.toSorted() }
+  const apply = async () => {
+    const now = await call('user.get', [realm, user.username])
+    return ask('user.update', [realm, user.username, changed(before, { groups: chosen, password }, now)])
+  }
   return (
     <Change
       title={`Edit “${user.username}”`}
       verb="Save"
       before={before}
-      after={{ ...after, password: password && 'a new one' }}
-      apply={() => ask('user.update', [realm, user.username, changed(before, { ...after, password })])}
-      onDone={onDone}
+      after={{ groups: chosen, password: password && 'a new one' }}
+      apply={apply}
       close={close}
     >
       <Choices
@@ -229,7 +212,7 @@ function EditUser({
         label="New password"
         isSecret
         autocomplete="new-password"
-        hint="Leave it empty to keep the current password. A new one revokes the user's tickets."
+        hint="Leave it empty to keep the current password. A new one closes the user's sessions, and revokes their tickets."
         value={password}
         onInput={setPassword}
         isOptional
@@ -239,33 +222,21 @@ function EditUser({
 }
 
 /** What a user or group is granted, also by the groups around it. */
-export function Granted({
-  realm,
-  name,
-  kind,
-  version,
-  onChange,
-}: {
-  realm: string
-  name: string
-  kind: 'user' | 'group'
-  version: number
-  onChange: () => void
-}) {
-  const grants = useLoad(() => call<Grant[]>(`${kind}.grants`, [realm, name]), [realm, name, kind, version])
+export function Granted({ realm, name, kind }: { realm: string; name: string; kind: 'user' | 'group' }) {
+  const grants = useLoad(() => call<Grant[]>(`${kind}.grants`, [realm, name]), [realm, name, kind])
   return (
     <Section
       title="Grants"
       actions={
         <Opener label="Add a grant" does="grant.create">
-          {(close) => <NewGrant realm={realm} of={name} close={close} onDone={onChange} />}
+          {(close) => <NewGrant realm={realm} of={name} close={close} />}
         </Opener>
       }
     >
       <Of loaded={grants}>
         {(all) =>
           all.length ? (
-            <GrantTable realm={realm} grants={all} onChange={onChange} />
+            <GrantTable realm={realm} grants={all} />
           ) : (
             <p class="quiet">Nothing is granted to {name}.</p>
           )

@@ -224,29 +224,55 @@ export function Change<T>({
   )
 }
 
-/** Returns what is different, so that a change leaves all else as others have made it meanwhile. */
-export function changed(before: object, after: object): object {
+const without = (list: unknown[], others: unknown[]) => list.filter((each) => !others.includes(each))
+
+/** Returns what an edit removes from a value, and what it adds. A list changes item by item. */
+function delta(before: unknown, after: unknown): [removed: unknown, added: unknown] {
+  return Array.isArray(before) && Array.isArray(after)
+    ? [without(before, after), without(after, before)]
+    : [before, after]
+}
+
+const differs = ([removed, added]: unknown[]) => plain(removed) !== plain(added)
+
+/**
+ * Returns the keys that an edit changes, so that it leaves all else as others have made it.
+ *
+ * @param now the object as the node has it now. Its lists keep what others have added or removed.
+ */
+export function changed(before: object, after: object, now = before): object {
   const old = new Map(Object.entries(before))
-  const differs = ([key, value]: [string, unknown]) => plain(old.get(key)) !== plain(value)
-  return Object.fromEntries(Object.entries(after).filter(differs))
+  const current = new Map(Object.entries(now))
+  const merged = (key: string, value: unknown) => {
+    const [removed, added] = delta(old.get(key), value)
+    const list = current.get(key)
+    return Array.isArray(list) && Array.isArray(removed) && Array.isArray(added)
+      ? [...without(list, [...removed, ...added]), ...added]
+      : value
+  }
+  return Object.fromEntries(
+    Object.entries(after)
+      .filter(([key, value]) => differs(delta(old.get(key), value)))
+      .map(([key, value]) => [key, merged(key, value)]),
+  )
 }
 
 function Difference({ before, after }: { before: object; after: object }) {
   const old = new Map(Object.entries(before))
   const next = new Map(Object.entries(after))
-  const changed = [...new Set([...old.keys(), ...next.keys()])].filter(
-    (key) => plain(old.get(key)) !== plain(next.get(key)),
-  )
+  const changes = [...new Set([...old.keys(), ...next.keys()])]
+    .map((key) => ({ key, values: delta(old.get(key), next.get(key)) }))
+    .filter(({ values }) => differs(values))
   return (
     <section class="difference" aria-label="What changes" aria-live="polite">
-      {changed.length ? (
+      {changes.length ? (
         <dl class="facts">
-          {changed.map((key) => (
+          {changes.map(({ key, values: [removed, added] }) => (
             <div key={key}>
               <dt>{labelOf(key)}</dt>
               <dd>
-                {plain(old.get(key)) !== '–' && <del>{plain(old.get(key))}</del>}{' '}
-                {plain(next.get(key)) !== '–' && <ins>{plain(next.get(key))}</ins>}
+                {plain(removed) !== '–' && <del>{plain(removed)}</del>}{' '}
+                {plain(added) !== '–' && <ins>{plain(added)}</ins>}
               </dd>
             </div>
           ))}

@@ -1,7 +1,8 @@
 // Shows and edits documents, such as APIs and bridges.
 import type { ComponentChildren } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import { type Answer, ask, Refusal } from '../api'
+import { type Answer, ask, type Keywords, Refusal } from '../api'
+import { parse } from '../json'
 import { compare } from '../lines'
 import { Change } from './change'
 import { Code } from './fields'
@@ -14,16 +15,59 @@ const written = (document: object) => JSON.stringify(document, null, 2)
 
 export const Document = ({ of }: { of: object }) => <Json title="JSON" of={of} />
 
+/** The stored document that a dialog edits. */
+export interface Edited<T = object> {
+  name: string
+  /** As the page shows it. */
+  document: T
+  /** Asks the node for it again. */
+  find: () => Promise<T | undefined>
+}
+
+/**
+ * Returns the text that an edit is compared with, and a function that stores the edit. A new document
+ * replaces none. An edit replaces only the document that it was compared with.
+ *
+ * @param args the arguments of the procedure `does` in front of the document
+ */
+export function useSave<T>(
+  does: string,
+  args: string[],
+  edited: Edited<T> | undefined,
+  textOf: (document: T) => string,
+) {
+  const [before, setBefore] = useState(edited ? textOf(edited.document) : '')
+  const save = async (document: unknown, force: Keywords): Promise<Answer<unknown>> => {
+    const found = await edited?.find()
+    if (found && textOf(found) !== before) {
+      setBefore(textOf(found))
+      const text = `“${edited?.name}” has changed on the node since it was shown. Review the changes again`
+      throw new Refusal(409, 'changed', text)
+    }
+    const precondition = edited ? { replaces: edited.name } : { only_new: true }
+    const { value, warnings } = await ask<Stored | Stored[]>(does, [...args, document], {
+      ...precondition,
+      ...force,
+    })
+    return {
+      value,
+      warnings: [...new Set([...warnings, ...[value].flat().flatMap((each) => each.warnings ?? [])])],
+    }
+  }
+  return { before, save }
+}
+
+interface Stored {
+  warnings?: string[]
+}
+
 /** Loads a document that somebody writes: a new one, or one in place of another. */
 export function EditDocument({
   title,
   does,
   args = [],
-  nameKey,
-  present,
+  edited,
   example = {},
-  find,
-  onDone,
   close,
   children,
 }: {
@@ -31,43 +75,20 @@ export function EditDocument({
   /** The procedure, and its arguments in front of the document. */
   does: string
   args?: string[]
-  /** Documents replace the one that has the same value here. */
-  nameKey: string
-  present?: object
+  edited: Edited | undefined
   /** What a new one begins with. */
   example?: object | string
-  /** Asks the node for the document of a name. */
-  find?: (name: string) => Promise<object | undefined>
-  onDone: () => void
   close: () => void
   children?: ComponentChildren
 }) {
-  const [before, setBefore] = useState(present ? written(present) : '')
+  const { before, save } = useSave(does, args, edited, written)
   const [text, setText] = useState(before || (typeof example === 'string' ? example : written(example)))
-
-  const apply = async (): Promise<Answer<unknown>> => {
-    const name = parsed(text)?.[nameKey]
-    const found = typeof name === 'string' ? await find?.(name) : undefined
-    if (found && written(found) !== before) {
-      setBefore(written(found))
-      throw new Refusal(
-        409,
-        'changed',
-        `${name} has changed on the node since it was shown. Review the changes again`,
-      )
-    }
-    // As text, so that the node names the lines of faults.
-    const { value, warnings } = await ask<{ warnings?: string[] }>(does, [...args, text])
-    return { value, warnings: [...new Set([...warnings, ...(value.warnings ?? [])])] }
-  }
-
   return (
     <Change
       title={title}
-      verb={present ? 'Save' : 'Load'}
+      verb={edited ? 'Save' : 'Load'}
       difference={before && <LineDifference before={before} after={text} />}
-      apply={apply}
-      onDone={onDone}
+      apply={(force) => save(text, force)} // As text, so that the node names the lines of errors.
       close={close}
     >
       {children}
@@ -76,9 +97,9 @@ export function EditDocument({
   )
 }
 
-function parsed(text: string): Record<string, unknown> | undefined {
+function parsed(text: string): object | undefined {
   try {
-    return JSON.parse(text) ?? undefined
+    return parse<object | null>(text) ?? undefined
   } catch {
     return undefined // The node says what is wrong with it.
   }
