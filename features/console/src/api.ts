@@ -33,8 +33,6 @@ export interface Login {
   providerUrl?: string
   /** What to show instead of `user`. */
   name?: string
-  /** Known when the node has let them in. */
-  groups?: string[]
 }
 
 /** What the node answers, with remarks for people. */

@@ -12,7 +12,7 @@ import { LoginPage } from './pages/login'
 import { Failure, PageWarnings } from './parts/page'
 import { locate, pageOf } from './places'
 import { logOutAtProvider } from './providers'
-import { Who, whoIs } from './rights'
+import { useDenied, Who } from './rights'
 import { usePlace } from './route'
 import { TopBar } from './topbar'
 
@@ -66,7 +66,7 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
         : (await ask('realm.list', [], { limit: REALMS_MAX })).value.map(({ uri }) => uri),
     [login, segments.length === 1],
   )
-  const who = useMemo(() => whoIs(login), [login])
+  const denied = useDenied(login)
   const [last, setLast] = useState(login.realm)
   if (located.realm && located.realm !== last) {
     setLast(located.realm)
@@ -82,7 +82,7 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
   )
   const alarms = usePolledAlarms(!login.realm)
   return (
-    <Who.Provider value={{ ...who, realm, realms: all, integrations }}>
+    <Who.Provider value={{ login, denied, realm, realms: all, integrations }}>
       <ActiveAlarms.Provider value={alarms}>
         <div class="console">
           <button type="button" class="skip" onClick={() => document.getElementById('content')?.focus()}>

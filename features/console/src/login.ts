@@ -20,8 +20,8 @@ export async function logIn(user: string, secret: string, realm = ''): Promise<L
 
 async function identify(login: Login): Promise<Login> {
   try {
-    const { value } = await request<{ authid: string; x_authroles: string[] }>(login, 'session.self')
-    return { ...login, user: value.authid, groups: value.x_authroles }
+    const { value } = await request<{ authid: string }>(login, 'session.self')
+    return { ...login, user: value.authid }
   } catch (failure) {
     // The credential is valid, and the user may have a grant on other procedures.
     if (failure instanceof Refusal && failure.code === 'not_authorized') {

@@ -211,7 +211,7 @@ const OF_REALM: Kind[] = [
     { name: 'groups', title: 'Groups', help: 'rights', Page: Groups, One: GroupPage },
     { name: 'grants', title: 'Grants', help: 'rights', Page: Grants },
     { name: 'sources', title: 'Sources', help: 'logins', Page: Sources },
-    { name: 'tickets', title: 'Tickets', help: 'tickets', Page: Tickets },
+    { name: 'tickets', title: 'Tickets', help: 'tickets', needs: 'ticket.list', Page: Tickets },
     { name: '', title: 'Realm settings', help: 'security', Page: RealmPage },
   ),
 ]

@@ -11,7 +11,6 @@ export interface Provider {
 interface User {
   authid: string
   name: string
-  authroles: string[]
 }
 
 const OPENID = new URL('../openid/', document.baseURI)
@@ -37,8 +36,8 @@ export async function currentLogin(providers: Provider[]): Promise<Login | undef
     // Only a POST names this page's origin, because the console sends no referrer.
     const response = await fetch(`${url}verify`, { method: 'POST' }).catch(() => undefined)
     if (response?.ok) {
-      const { authid, name, authroles }: User = await response.json()
-      return { user: authid, name, groups: authroles, realm: '', authorization: 'Cookie', providerUrl: url }
+      const { authid, name }: User = await response.json()
+      return { user: authid, name, realm: '', authorization: 'Cookie', providerUrl: url }
     }
   }
   return undefined

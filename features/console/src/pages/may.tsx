@@ -12,11 +12,10 @@ import { ExternalGroups, groupsKeyword } from '../parts/groups'
 import { Heading, Of, Tag } from '../parts/page'
 import { Table } from '../parts/table'
 import { Uri } from '../parts/uri'
-import { useMay, useWho } from '../rights'
+import { useWho } from '../rights'
 import { useNoted } from '../route'
 import { capital, plain } from '../text'
 import { PERMISSIONS, resource } from './grants'
-import { from } from './sources'
 
 interface Question {
   realm: string
@@ -44,7 +43,6 @@ export function MayPage() {
   const [uri, setUri] = useNoted('uri')
   const [receiver, setReceiver] = useNoted('to')
   const [address, setAddress] = useNoted('address')
-  const maySeeSources = useMay('source.match')
   const realm = chosen || who.realm
   const question = { realm, user, groups, action, uri, receiver, address }
   // A link with a complete question shows its answer.
@@ -67,9 +65,7 @@ export function MayPage() {
         {!who.login.realm && <Choice label="Realm" of={who.realms} value={realm} onChoose={setRealm} />}
         <Text label="User" value={user} onInput={setUser} />
         <ExternalGroups value={groups} onInput={setGroups} />
-        {maySeeSources && (
-          <Text label="From the address" placeholder="any" value={address} onInput={setAddress} isOptional />
-        )}
+        <Text label="From the address" placeholder="any" value={address} onInput={setAddress} isOptional />
         <Choice label="Wants to" of={ACTIONS} value={action} onChoose={setAction} />
         <Text label={action === 'call' ? 'Procedure' : 'Topic'} value={uri} onInput={setUri} />
         {action === 'event' && (
@@ -100,35 +96,11 @@ function Form({ onAsk, children }: { onAsk: () => void; children: ComponentChild
   )
 }
 
-async function judge(question: Question): Promise<Verdict> {
-  const { realm, user, groups, action, uri, receiver, address } = question
-  const way = await (action === 'call'
-    ? call('why.call', [realm, uri, user], groupsKeyword(groups))
-    : call('why.event', [realm, uri, user, receiver], groupsKeyword(groups)))
-  // Without security, nobody logs in; and of whom the realm refuses, the address makes no difference.
-  if (!address || !way.rules.some(({ rule, holds }) => rule === 'login' && holds)) {
-    return way
-  }
-  const source = await admission(question)
-  return {
-    ...way,
-    arrives: source.holds && way.arrives,
-    verdict: source.holds ? way.verdict : `“${user}” cannot log in from ${address}`,
-    rules: [source, ...way.rules],
-  }
-}
-
-async function admission({ realm, user, address }: Question): Promise<Verdict['rules'][number]> {
-  const sources = await call('source.match', [realm, user, address])
-  const ways = sources.map(({ authmethod, cidr }) => `${authmethod} from ${from(cidr)}`)
-  return ways.length
-    ? { rule: 'source', holds: true, text: `sources admit “${user}” by ${ways.join(', by ')}`, remedy: '' }
-    : {
-        rule: 'source',
-        holds: false,
-        text: `no source admits “${user}” from ${address}`,
-        remedy: 'add a source for this network',
-      }
+function judge({ realm, user, groups, action, uri, receiver, address }: Question): Promise<Verdict> {
+  const keywords = { ...groupsKeyword(groups), address }
+  return action === 'call'
+    ? call('why.call', [realm, uri, user], keywords)
+    : call('why.event', [realm, uri, user, receiver], keywords)
 }
 
 const inWords = (answer: boolean | null) => (answer === null ? 'unknown' : answer ? 'yes' : 'no')

@@ -23,7 +23,7 @@ export const METHODS = [
 
 const EVERYWHERE = '0.0.0.0/0'
 
-export const from = (cidr: string) => (cidr === EVERYWHERE ? 'everywhere' : cidr)
+const from = (cidr: string) => (cidr === EVERYWHERE ? 'everywhere' : cidr)
 
 /** The fields that a source has besides its users, method and network. */
 const details = ({ listener, path, role, authid, authenticator }: Source) => ({

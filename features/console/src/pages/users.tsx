@@ -6,6 +6,7 @@ import { Act, Change, changed, Opener } from '../parts/change'
 import { Choices, Text } from '../parts/fields'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section, Tag } from '../parts/page'
+import { useMay } from '../rights'
 import { go, showing, to } from '../route'
 import { plain } from '../text'
 import { GrantTable, NewGrant } from './grants'
@@ -99,6 +100,7 @@ function NewUser({ realm, close }: { realm: string; close: () => void }) {
 
 export function UserPage({ realm, name }: { realm: string; name: string }) {
   const user = useLoad(() => call('user.get', [realm, name]), [realm, name], FRESH)
+  const maySeeTickets = useMay('ticket.list')
   return (
     <>
       <Heading text={name}>{user.value && <Acts realm={realm} user={user.value} />}</Heading>
@@ -131,9 +133,11 @@ export function UserPage({ realm, name }: { realm: string; name: string }) {
           <Section title="Sessions">
             <SessionList realm={realm} user={name} />
           </Section>
-          <Section title="Tickets">
-            <TicketList realm={realm} name={name} />
-          </Section>
+          {maySeeTickets && (
+            <Section title="Tickets">
+              <TicketList realm={realm} name={name} />
+            </Section>
+          )}
         </>
       )}
     </>
