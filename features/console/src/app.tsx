@@ -50,7 +50,7 @@ export function App() {
     return <LoginPage reason={reason} onLogin={setLogin} />
   }
   if (login.user === BOOTSTRAP) {
-    return <FirstPage onLogin={setLogin} />
+    return <FirstPage login={login} onLogin={setLogin} />
   }
   return <Console login={login} leave={leave} />
 }

@@ -13,9 +13,13 @@ const base64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().e
 /** Logs in with a password, or with a ticket if the user is empty. */
 export async function logIn(user: string, secret: string, realm = ''): Promise<Login> {
   const authorization = user ? `Basic ${base64(`${user}:${secret}`)}` : `Bearer ${secret}`
+  if (user === BOOTSTRAP) {
+    // The token is valid for one short session, so it is spent only when the administrator is added.
+    return { user, realm, authorization }
+  }
   const login = await identify({ user, realm, authorization })
-  // The bootstrap token is valid once. Without cookies or storage, the login lasts until a reload.
-  return login.user === BOOTSTRAP ? login : remember(login).catch(() => login)
+  // Without cookies or storage, the login lasts until a reload.
+  return remember(login).catch(() => login)
 }
 
 async function identify(login: Login): Promise<Login> {

@@ -1,48 +1,83 @@
 import { useEffect, useState } from 'preact/hooks'
-import { call, type Login, type Refusal } from '../api'
+import { type Login, Refusal, request } from '../api'
 import { asRefusal } from '../load'
-import { logIn } from '../login'
+import { BOOTSTRAP, logIn } from '../login'
 import { Text } from '../parts/fields'
 import { Failure, Heading } from '../parts/page'
 
-/** Makes the first administrator: the token that somebody has logged in with is good for once. */
-export function FirstPage({ onLogin }: { onLogin: (login: Login) => void }) {
+const STALE =
+  "The token is wrong, or has changed: each token is valid once. Read the current one from the file bootstrap-token in the node's data directory"
+
+/** Adds the first administrator, with a bootstrap token that has not been used yet. */
+export function FirstPage({ login, onLogin }: { login: Login; onLogin: (login: Login) => void }) {
   const [username, setUsername] = useState('')
   const [password, setPassword] = useState('')
+  const [repeated, setRepeated] = useState('')
+  /** Defined once the node has refused the login's token. */
+  const [token, setToken] = useState<string>()
   const [failure, setFailure] = useState<Refusal>()
+  const [isBusy, setBusy] = useState(false)
 
-  // The session would end while somebody thinks of a password, and cannot be opened again.
+  // A refused name or password has spent the token, so its session must stay open for the next attempt.
+  const [spent, setSpent] = useState<Login>()
   useEffect(() => {
-    const timer = setInterval(() => call('ping').catch(() => {}), 10_000)
+    const timer = spent && setInterval(() => request(spent, 'ping').catch(() => setSpent(undefined)), 10_000)
     return () => clearInterval(timer)
-  }, [])
+  }, [spent])
 
-  const submit = async (event: Event) => {
-    event.preventDefault()
-    setFailure(undefined)
-    try {
-      await call('user.add', [{ username, password, groups: ['administrators'] }])
-      onLogin(await logIn(username, password))
-    } catch (refused) {
-      setFailure(asRefusal(refused))
+  const add = async () => {
+    if (username.includes(':')) {
+      throw new Refusal(400, 'invalid_argument', 'a name with a colon cannot log in over HTTP')
     }
+    if (password !== repeated) {
+      throw new Refusal(400, 'invalid_argument', 'the two passwords differ')
+    }
+    const bootstrap = token ? await logIn(BOOTSTRAP, token.trim()) : login
+    try {
+      await request(bootstrap, 'user.add', [{ username, password, groups: ['administrators'] }])
+    } catch (refused) {
+      if (asRefusal(refused).status !== 401) {
+        setSpent(bootstrap)
+        throw refused
+      }
+      setToken('')
+      throw new Refusal(401, 'authentication_failed', STALE)
+    }
+    onLogin(await logIn(username, password))
+  }
+
+  const submit = (event: Event) => {
+    event.preventDefault()
+    setBusy(true)
+    setFailure(undefined)
+    add()
+      .catch((refused) => setFailure(asRefusal(refused)))
+      .finally(() => setBusy(false))
   }
 
   return (
     <main class="login">
       <Heading text="Become the administrator" />
-      <p>
-        You have logged in with the node's token, which is valid once. Choose a name and a password for the
-        next time.
-      </p>
+      <p>The node's token is valid once. Choose the name and password with which you will log in.</p>
       <form onSubmit={submit}>
         <Text label="Name" value={username} onInput={setUsername} autocomplete="username" />
         <Text label="Password" isSecret value={password} onInput={setPassword} autocomplete="new-password" />
+        <Text
+          label="Repeat the password"
+          isSecret
+          value={repeated}
+          onInput={setRepeated}
+          autocomplete="new-password"
+        />
         {failure && <Failure refusal={failure} />}
-        <button type="submit" class="main">
+        {token !== undefined && <Text label="Token" isSecret value={token} onInput={setToken} />}
+        <button type="submit" class="main" disabled={isBusy}>
           Continue
         </button>
       </form>
+      <p>
+        <a href=".">Log in as another user</a>
+      </p>
     </main>
   )
 }
