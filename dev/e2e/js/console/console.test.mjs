@@ -6,6 +6,9 @@ import { createServer, request } from 'node:http';
 import { after } from 'node:test';
 import { Inbox, within } from '../lib/wait.mjs';
 import {
+  askTheNode, deleteOneSource, editTogetherWithoutANode, keepAnothersChange, keepTheLastAdministrator, observeThroughASubgroup, replaceNothingUnseen,
+} from './changes.mjs';
+import {
   a, administer, ADMINISTRATOR, b, bootstrapToken, c, consoleUrl, found, join, LONG, MARKUP, MASTER, PASSWORD, REALM, silent, until,
 } from './cluster.mjs';
 import { readContract } from './contracts.mjs';
@@ -13,6 +16,7 @@ import { repairDeadLetters, traceCalls, tryAsUser } from './data.mjs';
 import { deleteMqttSession, editGraphqlSchema, repairWebhook } from './integrations.mjs';
 import { reloadAndShare, seeAnotherNodesAlarm, seeAStoppedNode, seeConsequences } from './operations.mjs';
 import { inspect } from './pages.mjs';
+import { followRemedies } from './remedies.mjs';
 import { browser, longStep, person, step } from './steps.mjs';
 import { repairTask } from './tasks.mjs';
 
@@ -39,9 +43,17 @@ step('a stranger is refused, and whoever has the token becomes the administrator
   await night.sees('The user or the password is wrong.');
   await inspect(night, 'login');
 
-  await night.logIn('bootstrap', { password: bootstrapToken() });
+  await night.logIn('bootstrap', { password: 'an earlier token' });
   await night.sees('Become the administrator');
-  await night.fill({ Name: ADMINISTRATOR, Password: PASSWORD });
+  await night.becomeAdministrator('night:shift');
+  await night.sees('A name with a colon cannot log in');
+  await night.fill({ Name: ADMINISTRATOR, 'Repeat the password': 'a typo' });
+  await night.press('Continue');
+  await night.sees('The two passwords differ.');
+  await night.becomeAdministrator(ADMINISTRATOR);
+  await night.sees('The token is wrong, or has changed');
+  await inspect(night, 'first');
+  await night.fill({ Token: bootstrapToken() });
   await night.press('Continue');
   await night.page.getByRole('img', { name: '3 nodes, 3 of 3 links are up' }).waitFor();
   const loaded = await night.page.evaluate(() => performance.getEntries()
@@ -149,7 +161,7 @@ step('a new user is refused without a grant, and admitted with it', async () => 
   await night.sees(/Yes: .* on node c/);
   await night.fill({ 'From the address': '192.0.2.7' });
   await night.press('Ask');
-  await night.sees('“zoe” cannot log in from 192.0.2.7');
+  await night.sees('no source admits zoe from 192.0.2.7');
   await inspect(night, 'may');
 });
 
@@ -441,9 +453,27 @@ longStep('what was made is deleted', async () => {
     await night.sees(empty);
   }
   await night.go(`realms/${REALM}/histories/${ORDERS}`);
-  await night.change('Delete', {}, 'Delete', 'Delete anyway');
+  await night.press('Delete');
+  await night.press('Delete', night.dialog);
+  await night.force('Delete');
   await night.sees('com.shop.invoices_failed');
   assert.deepEqual((await night.rows()).map(([topic]) => topic), ['com.shop.invoices', 'com.shop.invoices_failed']);
 });
 
+step('an edit keeps the groups that another administrator has changed', () => keepAnothersChange(night));
+
+step('a new document replaces none, and an edit neither renames nor revives one', () => replaceNothingUnseen(night));
+
+longStep('one of three similar sources is deleted, and a grant on everything says so', () => deleteOneSource(night));
+
+longStep('the node decides who may log in, and what an open realm allows', () => askTheNode(night));
+
+longStep('an observer through a subgroup is offered no change and no tickets', observeThroughASubgroup);
+
+longStep('the only administrator cannot disable their account', () => keepTheLastAdministrator(night, ADMINISTRATOR));
+
+step('a refusal offers its remedy', () => followRemedies(night, till.session));
+
 longStep('a stopped node is not shown as ready, and a logout outlasts a reload', () => seeAStoppedNode(night));
+
+longStep('without node c, two administrators edit one user, and delete a realm that has users', () => editTogetherWithoutANode(ADMINISTRATOR));

@@ -25,7 +25,9 @@ export async function deleteMqttSession(night, publisher) {
   await inspect(night, 'mqtt');
   await night.follow('scanner-7');
   await night.sees('com/shop/picks');
-  await night.change('Delete', { 'If messages are queued': 'discard' });
+  await night.press('Delete');
+  await night.press('Delete', night.dialog);
+  await night.force('Delete');
   await night.sees('This realm has no persistent MQTT sessions.');
 }
 

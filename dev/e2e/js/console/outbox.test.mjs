@@ -1,7 +1,7 @@
 // An administrator repairs the failed rows of a PostgreSQL outbox.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { ADMINISTRATOR, bootstrapToken, PASSWORD } from './cluster.mjs';
+import { ADMINISTRATOR, bootstrapToken } from './cluster.mjs';
 import { inspect } from './pages.mjs';
 import { person, step } from './steps.mjs';
 
@@ -12,8 +12,7 @@ step('failed rows are found from their alarm, and retried', async () => {
   const night = await person();
   await night.logIn('bootstrap', { password: bootstrapToken() });
   await night.sees('Become the administrator');
-  await night.fill({ Name: ADMINISTRATOR, Password: PASSWORD });
-  await night.press('Continue');
+  await night.becomeAdministrator(ADMINISTRATOR);
 
   await night.go('alarms');
   await night.sees('has set rows aside');

@@ -48,6 +48,11 @@ export class Person {
     return this;
   }
 
+  async becomeAdministrator(name) {
+    await this.fill({ Name: name, Password: PASSWORD, 'Repeat the password': PASSWORD });
+    await this.press('Continue');
+  }
+
   get main() {
     return this.page.getByRole('main');
   }
@@ -127,6 +132,18 @@ export class Person {
     await this.page.waitForFunction(() => {
       const dialog = globalThis.document.querySelector('dialog');
       if (dialog?.innerText.includes('saved only on this node')) {
+        dialog.close();
+      }
+      return !dialog;
+    });
+  }
+
+  /** Overrides the refusal that the dialog shows or is about to show, and dismisses the report of the loss. */
+  async force(verb) {
+    await this.press(`${verb} anyway`, this.dialog);
+    await this.page.waitForFunction(() => {
+      const dialog = globalThis.document.querySelector('dialog');
+      if (dialog?.innerText.includes('Done, with a warning')) {
         dialog.close();
       }
       return !dialog;
