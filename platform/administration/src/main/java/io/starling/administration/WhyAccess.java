@@ -263,7 +263,9 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
             grant ->
                 grant.role()
                     + " on "
-                    + grant.resource().uri()
+                    + (grant.resource().uri().text().isEmpty()
+                        ? "everything"
+                        : grant.resource().uri())
                     + " ("
                     + grant.resource().match().wireName()
                     + ")")
