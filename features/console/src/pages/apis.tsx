@@ -77,7 +77,7 @@ export function Apis({ realm }: { realm: string }) {
     <ListPage
       title="APIs"
       about="Specifications that map HTTP requests to calls and events."
-      adder={() => <Edit realm={realm} />}
+      adder={<Edit realm={realm} />}
       of="APIs"
       columns={[
         {

@@ -62,7 +62,7 @@ export function Bridges() {
     <ListPage
       title="Bridges"
       about="Topics and procedures that this cluster shares with others."
-      adder={() => <Edit />}
+      adder={<Edit />}
       of="bridges"
       seconds={FRESH}
       columns={[

@@ -145,11 +145,11 @@ export function Consumers({ realm }: { realm: string }) {
     <ListPage
       title="Consumers"
       about="A durable consumer calls a procedure with each event of a durable history, and retries failed calls."
-      adder={() => (
+      adder={
         <Opener label="Add a consumer" does="consumer.create">
           {(close) => <Edit realm={realm} close={close} />}
         </Opener>
-      )}
+      }
       of="consumers"
       seconds={FRESH}
       columns={[

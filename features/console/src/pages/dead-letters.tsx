@@ -1,5 +1,4 @@
 import { useState } from 'preact/hooks'
-import { useAlarms } from '../alarms'
 import { ask, call } from '../api'
 import { LIVE, useLoad } from '../load'
 import type { ConsumerView, DeadLetter } from '../model'
@@ -48,7 +47,7 @@ export function DeadLetters({ realm }: { realm: string }) {
       <Of loaded={consumers}>
         {() =>
           consumer ? (
-            <Letters key={consumer.name} realm={realm} consumer={consumer} onChange={consumers.reload} />
+            <Letters key={consumer.name} realm={realm} consumer={consumer} />
           ) : (
             <p class="empty">
               No consumer {chosen && `named “${chosen}” `}has a dead-letter topic. Set one under{' '}
@@ -66,22 +65,15 @@ interface Source {
   consumer: ConsumerView
 }
 
-function Letters({ realm, consumer, onChange }: Source & { onChange: () => void }) {
+function Letters({ realm, consumer }: Source) {
   const [since, setSince] = useNoted('since')
   const [until, setUntil] = useNoted('until')
   const [text, setText] = useNoted('contains')
   const [outcome, setOutcome] = useState('')
-  const alarms = useAlarms()
   const letters = useLoad(
     () => ask('consumer.dead_letter.list', [realm, consumer.name], { since, until }),
     [since, until, consumer.dead_letters, consumer.pending === 0],
   )
-  const onDone = (done: string) => {
-    setOutcome(done)
-    letters.reload()
-    alarms.reload()
-    onChange()
-  }
   const isRange = !!(since || until)
   const matches = (letter: DeadLetter) =>
     contains(letter, text) || `${letter.error} ${letter.message}`.toLowerCase().includes(text.toLowerCase())
@@ -108,7 +100,7 @@ function Letters({ realm, consumer, onChange }: Source & { onChange: () => void 
             suffix={isRange ? ' these' : ' all'}
             what={isRange ? 'all dead letters of this period' : `all dead letters of “${consumer.name}”`}
             selection={isRange ? { since, until } : { all: true }}
-            onDone={onDone}
+            onDone={setOutcome}
           />
         )}
       </div>
@@ -156,7 +148,7 @@ function Letters({ realm, consumer, onChange }: Source & { onChange: () => void 
                       suffix=""
                       what={`publication ${publication}`}
                       selection={{ publication }}
-                      onDone={onDone}
+                      onDone={setOutcome}
                     />
                   ),
                 },

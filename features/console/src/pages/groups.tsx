@@ -14,11 +14,11 @@ export function Groups({ realm }: { realm: string }) {
   return (
     <ListPage
       title="Groups"
-      adder={() => (
+      adder={
         <Opener label="Add a group" does="group.add">
           {(close) => <EditGroup realm={realm} close={close} />}
         </Opener>
-      )}
+      }
       of="groups"
       columns={[
         {

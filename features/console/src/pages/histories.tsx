@@ -38,11 +38,11 @@ export function Histories({ realm }: { realm: string }) {
     <ListPage
       title="Histories"
       about="Topics whose events are stored for consumers and for subscribers that were offline."
-      adder={(onDone) => (
+      adder={
         <Opener label="Add a history" does="history.set">
-          {(close) => <Edit realm={realm} close={close} onDone={onDone} />}
+          {(close) => <Edit realm={realm} close={close} />}
         </Opener>
-      )}
+      }
       of="histories"
       columns={[
         {
@@ -85,7 +85,7 @@ export function HistoryPage({ realm, name: uri }: { realm: string; name: string 
   return (
     <>
       <Heading text={uri || '(everything)'}>
-        {history.value && <Acts realm={realm} history={history.value} reload={history.reload} />}
+        {history.value && <Acts realm={realm} history={history.value} />}
       </Heading>
       <Of loaded={history}>
         {(value) => (
@@ -123,12 +123,12 @@ export function HistoryPage({ realm, name: uri }: { realm: string; name: string 
   )
 }
 
-function Acts({ realm, history, reload }: { realm: string; history: History; reload: () => void }) {
+function Acts({ realm, history }: { realm: string; history: History }) {
   const { uri, match, stored_events: events } = history
   return (
     <>
       <Opener label="Edit" does="history.set">
-        {(close) => <Edit realm={realm} history={history} close={close} onDone={reload} />}
+        {(close) => <Edit realm={realm} history={history} close={close} />}
       </Opener>
       <Act
         label="Clear"
@@ -138,7 +138,6 @@ function Acts({ realm, history, reload }: { realm: string; history: History; rel
         isDanger
         before={{ events }}
         after={{ events: 0 }}
-        onDone={reload}
       >
         <p>All nodes delete the events. This cannot be undone.</p>
       </Act>
@@ -158,17 +157,7 @@ function Acts({ realm, history, reload }: { realm: string; history: History; rel
 }
 
 /** Adds a history, or edits one. */
-function Edit({
-  realm,
-  history,
-  close,
-  onDone,
-}: {
-  realm: string
-  history?: History
-  close: () => void
-  onDone: () => void
-}) {
+function Edit({ realm, history, close }: { realm: string; history?: History; close: () => void }) {
   const [before] = useState<Record<string, unknown>>({ ...history })
   const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', durable: true, ...before })
   const set = (key: string, value: unknown) => setAfter({ ...after, [key]: value })
@@ -192,7 +181,6 @@ function Edit({
       apply={(force) =>
         ask('history.set', [realm, { ...changed(before, after), uri, match }], { ...precondition, ...force })
       }
-      onDone={onDone}
       close={close}
     >
       {!history && <Text label="Topic" value={uri} onInput={(text) => set('uri', text)} />}

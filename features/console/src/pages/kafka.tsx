@@ -52,7 +52,7 @@ export function KafkaRules() {
     <ListPage
       title="Kafka rules"
       about="Rules for writing to and reading from Kafka."
-      adder={() => <Edit />}
+      adder={<Edit />}
       of="rules"
       seconds={FRESH}
       columns={[

@@ -1,4 +1,3 @@
-import { useAlarms } from '../alarms'
 import { call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Listener } from '../model'
@@ -46,8 +45,7 @@ export function Listeners() {
                 title: 'Actions',
                 isAct: true,
                 cell: (listener) =>
-                  listener.for_clients &&
-                  listener.node === here && <Suspend listener={listener} onDone={listeners.reload} />,
+                  listener.for_clients && listener.node === here && <Suspend listener={listener} />,
               },
             ]}
           />
@@ -57,8 +55,7 @@ export function Listeners() {
   )
 }
 
-function Suspend({ listener: { name, node, state }, onDone }: { listener: Listener; onDone: () => void }) {
-  const alarms = useAlarms()
+function Suspend({ listener: { name, node, state } }: { listener: Listener }) {
   const label = state === 'open' ? 'Suspend' : 'Resume'
   return (
     <Act
@@ -69,10 +66,6 @@ function Suspend({ listener: { name, node, state }, onDone }: { listener: Listen
       title={`${label} the listener “${name}” on node “${node}”?`}
       before={{ state }}
       after={{ state: state === 'open' ? 'suspended' : 'open' }}
-      onDone={() => {
-        onDone()
-        alarms.reload()
-      }}
     />
   )
 }

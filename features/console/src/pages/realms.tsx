@@ -23,11 +23,11 @@ export function Realms() {
   return (
     <ListPage
       title="Realms"
-      adder={() => (
+      adder={
         <Opener label="Add a realm" does="realm.create">
           {(close) => <NewRealm close={close} />}
         </Opener>
-      )}
+      }
       of="realms"
       columns={[
         {

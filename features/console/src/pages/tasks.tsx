@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { ask, call, Refusal } from '../api'
-import { FRESH, LIVE, type Loaded, refresh, useLoad } from '../load'
+import { FRESH, LIVE, type Loaded, useLoad } from '../load'
 import type { InspectedTask, Payload, Task, TaskOutput, TaskStatus } from '../model'
 import { Act, Change, Opener } from '../parts/change'
 import { Choice, Text, Time } from '../parts/fields'
@@ -25,14 +25,14 @@ export function Tasks({ realm }: { realm: string }) {
   return (
     <>
       <Heading text="Tasks" about="Stored calls, which outlive their caller, their worker and their node.">
-        {!!totals.value?.value.length && <Hold realm={realm} verb="Hold" onDone={totals.reload} />}
-        {hasHolds && <Hold realm={realm} verb="Release" onDone={totals.reload} />}
+        {!!totals.value?.value.length && <Hold realm={realm} verb="Hold" />}
+        {hasHolds && <Hold realm={realm} verb="Release" />}
       </Heading>
       <Of loaded={totals}>
         {({ value, warnings }) => (
           <>
             <Remarks of={warnings} />
-            <Procedures realm={realm} totals={value} onChange={totals.reload} />
+            <Procedures realm={realm} totals={value} />
             {value.length > 0 && <Search realm={realm} totals={value} />}
           </>
         )}
@@ -50,12 +50,10 @@ function Hold({
   realm,
   procedure,
   verb,
-  onDone,
 }: {
   realm: string
   procedure?: string
   verb: keyof typeof HOLD_EFFECTS
-  onDone: () => void
 }) {
   const does = `realm.task.${verb.toLowerCase()}`
   return (
@@ -66,7 +64,6 @@ function Hold({
           verb={verb}
           difference={<p>{HOLD_EFFECTS[verb]}</p>}
           apply={() => ask(does, [realm], { procedure })}
-          onDone={() => onDone()}
           close={close}
         />
       )}
@@ -77,10 +74,9 @@ function Hold({
 interface RealmTotals {
   realm: string
   totals: TaskStatus[]
-  onChange: () => void
 }
 
-function Search({ realm, totals }: Omit<RealmTotals, 'onChange'>) {
+function Search({ realm, totals }: RealmTotals) {
   const [procedure, setProcedure] = useNoted('procedure')
   const [state, setState] = useNoted('state')
   const [owner, setOwner] = useNoted('owner')
@@ -110,14 +106,7 @@ function Search({ realm, totals }: Omit<RealmTotals, 'onChange'>) {
       <div class="tools">
         <Time label="Since" value={since} onInput={setSince} />
         <Time label="Before" value={until} onInput={setUntil} />
-        <TaskRepair
-          realm={realm}
-          filter={filter}
-          onDone={(done) => {
-            setOutcome(done)
-            refresh()
-          }}
-        />
+        <TaskRepair realm={realm} filter={filter} onDone={setOutcome} />
       </div>
       {outcome && (
         <p class="note good" role="status">
@@ -171,7 +160,7 @@ async function idsStartingWith(realm: string, start: string): Promise<string[]> 
   return ids
 }
 
-function Procedures({ realm, totals, onChange }: RealmTotals) {
+function Procedures({ realm, totals }: RealmTotals) {
   return (
     <Table
       rows={totals}
@@ -203,12 +192,7 @@ function Procedures({ realm, totals, onChange }: RealmTotals) {
           title: 'Execution',
           isTight: true,
           cell: ({ procedure, state }) => (
-            <Hold
-              realm={realm}
-              procedure={procedure}
-              verb={state === 'paused' ? 'Release' : 'Hold'}
-              onDone={onChange}
-            />
+            <Hold realm={realm} procedure={procedure} verb={state === 'paused' ? 'Release' : 'Hold'} />
           ),
         },
       ]}
@@ -292,7 +276,7 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
   const loaded = useLoad(() => call('realm.task.get', [realm, id]), [realm, id], LIVE)
   const seesPayloads = useMay('trace.payload')
   const state = loaded.value?.state
-  const action = { args: [realm, id], onDone: loaded.reload }
+  const action = { args: [realm, id] }
   const failure = loaded.value && failureOf(loaded.value)
   // An error's message is a payload. Each read is audited, so only a new outcome causes another.
   const outcome = loaded.value && (failure || !isUnfinished(loaded.value) ? loaded.value.updated : 'none')
@@ -327,7 +311,6 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
                 isDanger
                 difference={<p>Its worker is interrupted. Work that is already done is not undone.</p>}
                 apply={() => cancel(realm, id)}
-                onDone={refresh}
                 close={close}
               />
             )}

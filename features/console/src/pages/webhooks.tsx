@@ -55,15 +55,11 @@ export function Webhooks({ realm }: { realm: string }) {
   const webhooks = useLoad(() => webhooksOf(realm), [realm], FRESH)
   const [added, setAdded] = useState<AddedWebhook>()
   const { title, about } = textsOf('webhook')
-  const onAdded = (result?: AddedWebhook) => {
-    setAdded(result)
-    webhooks.reload()
-  }
   return (
     <>
       <Heading text={title} about={about}>
         <Opener label="Add a webhook" does="webhook.add">
-          {(close) => <Edit realm={realm} close={close} onDone={onAdded} />}
+          {(close) => <Edit realm={realm} close={close} onDone={setAdded} />}
         </Opener>
       </Heading>
       {added?.keys.map((key) => (
@@ -97,7 +93,7 @@ export function Webhooks({ realm }: { realm: string }) {
               {
                 title: 'Actions',
                 isAct: true,
-                cell: (webhook) => <PauseWebhook realm={realm} of={webhook} onDone={webhooks.reload} />,
+                cell: (webhook) => <PauseWebhook realm={realm} of={webhook} />,
               },
             ]}
           />
@@ -120,9 +116,7 @@ export function WebhookPage({ realm, name }: { realm: string; name: string }) {
   const mayRead = useMay('webhook.attempts')
   return (
     <>
-      <Heading text={name}>
-        {webhook.value && <Acts realm={realm} of={webhook.value} onDone={webhook.reload} />}
-      </Heading>
+      <Heading text={name}>{webhook.value && <Acts realm={realm} of={webhook.value} />}</Heading>
       <Of loaded={webhook}>
         {(value) => (
           <>
@@ -132,7 +126,7 @@ export function WebhookPage({ realm, name }: { realm: string; name: string }) {
                 message={value.last_error ?? 'The endpoint responded with status 410.'}
                 about="The endpoint has asked for no more events, so the webhook has paused itself."
               >
-                <PauseWebhook realm={realm} of={value} onDone={webhook.reload} />
+                <PauseWebhook realm={realm} of={value} />
               </Problem>
             ) : (
               <ConsumerProblem realm={realm} of={value} />
@@ -194,11 +188,10 @@ function Attempts({ realm, name }: { realm: string; name: string }) {
 interface Action {
   realm: string
   of: Webhook
-  onDone: () => void
 }
 
 function Acts(action: Action) {
-  const { realm, of, onDone } = action
+  const { realm, of } = action
   return (
     <>
       <Act
@@ -207,12 +200,11 @@ function Acts(action: Action) {
         args={[realm, of.webhook]}
         title={`Send a test event to “${of.webhook}”?`}
         after={{ type: 'starling.webhook.test' }}
-        onDone={onDone}
       >
         <p>The event is signed, and is not retried. Its result appears among the recent attempts.</p>
       </Act>
       <Opener label="Edit" does="webhook.add">
-        {(close) => <Edit realm={realm} webhook={of} close={close} onDone={onDone} />}
+        {(close) => <Edit realm={realm} webhook={of} close={close} />}
       </Opener>
       <PauseWebhook {...action} />
       <Act
@@ -230,7 +222,7 @@ function Acts(action: Action) {
   )
 }
 
-function PauseWebhook({ realm, of: { name, webhook, paused, isConnectorPaused }, onDone }: Action) {
+function PauseWebhook({ realm, of: { name, webhook, paused, isConnectorPaused } }: Action) {
   const label = paused ? 'Resume' : 'Pause'
   const does = `consumer.${label.toLowerCase()}`
   const apply = async () => {
@@ -248,7 +240,6 @@ function PauseWebhook({ realm, of: { name, webhook, paused, isConnectorPaused },
           before={{ paused }}
           after={{ paused: !paused }}
           apply={apply}
-          onDone={onDone}
           close={close}
         >
           {!paused && <p>Undelivered events remain available as long as their history retains them.</p>}
@@ -268,7 +259,7 @@ function Edit({
   realm: string
   webhook?: Webhook
   close: () => void
-  onDone: (result?: AddedWebhook) => void
+  onDone?: (result?: AddedWebhook) => void
 }) {
   const [before] = useState<Record<string, string>>(
     webhook ? { topic: webhook.topic, match: webhook.match, key: webhook.key ?? '' } : {},
@@ -292,7 +283,7 @@ function Edit({
       before={before}
       after={after}
       apply={apply}
-      onDone={onDone}
+      onDone={(result) => onDone?.(result)}
       close={close}
     >
       {!webhook && <Text label="Name" {...field('name')} />}

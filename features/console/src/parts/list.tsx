@@ -46,15 +46,14 @@ export function ListPage<T extends object>({
 }: Listed<T> & {
   title: string
   about?: string
-  adder: (onDone: () => void) => ComponentChildren
+  adder: ComponentChildren
 }) {
-  const [version, setVersion] = useState(0)
   return (
     <>
       <Heading text={title} about={about}>
-        {adder(() => setVersion(version + 1))}
+        {adder}
       </Heading>
-      <List {...list} version={version} />
+      <List {...list} />
     </>
   )
 }
