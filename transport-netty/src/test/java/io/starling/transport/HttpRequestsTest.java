@@ -76,9 +76,7 @@ class HttpRequestsTest extends ListenerFixture {
             .add(
                 HttpMethod.GET,
                 "/count",
-                exchange ->
-                    exchange.respond(
-                        HttpResponseStatus.OK, "" + exchange.query().parameters().size()));
+                exchange -> exchange.respond(HttpResponseStatus.OK, "" + exchange.query().size()));
     SocketAddress address = node.open(Listener.adminHttp("admin", routes, ANY));
     String query = IntStream.range(0, 1_500).mapToObj(i -> "p" + i).collect(joining("&"));
     try (TestClient client = client(address)) {

@@ -203,7 +203,6 @@ final class HttpOperation {
     Map<String, @Nullable Object> parameters = new HashMap<>();
     exchange
         .query()
-        .parameters()
         .forEach(
             (name, values) -> {
               String text = values.getFirst();

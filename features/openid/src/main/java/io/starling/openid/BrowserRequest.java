@@ -32,12 +32,9 @@ record BrowserRequest(
   static BrowserRequest of(HttpExchange exchange, RunningProvider provider) {
     Map<String, String> query = new HashMap<>();
     try {
-      exchange
-          .query()
-          .parameters()
-          .forEach((name, values) -> query.put(name, single(name, values)));
+      exchange.query().forEach((name, values) -> query.put(name, single(name, values)));
     } catch (IllegalArgumentException malformed) {
-      throw ApiError.invalid("the query has a malformed percent escape");
+      throw ApiError.invalid("the query is not UTF-8");
     }
     return new BrowserRequest(exchange, provider, exchange.origin(), query);
   }

@@ -1,6 +1,5 @@
 package io.starling.openid;
 
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.openid.provider.ProviderError;
@@ -13,9 +12,9 @@ import io.starling.security.token.TokenException;
 import io.starling.security.token.TokenVerifier;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
+import io.starling.transport.http.UrlEncoded;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -143,11 +142,8 @@ record LoginRoutes(
 
   private static @Nullable String logoutToken(HttpExchange exchange) {
     try {
-      String form =
-          exchange.bodyLength() > LOGOUT_BODY_MAX
-              ? ""
-              : new String(exchange.body(), StandardCharsets.UTF_8);
-      List<String> tokens = new QueryStringDecoder(form, false).parameters().get("logout_token");
+      byte[] form = exchange.bodyLength() > LOGOUT_BODY_MAX ? new byte[0] : exchange.body();
+      List<String> tokens = UrlEncoded.fields(form).get("logout_token");
       if (tokens != null && tokens.size() == 1) {
         return tokens.getFirst();
       }

@@ -8,6 +8,7 @@ import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.ContentCodings;
 import io.starling.kit.files.MediaTypes;
 import io.starling.router.port.ValueMemory;
+import io.starling.transport.http.UrlEncoded;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.ValueCodec;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Bodies as values, and values as bodies. */
@@ -135,14 +137,12 @@ public final class Bodies {
    * @throws ApiError when it is malformed
    */
   public static Map<String, @Nullable Object> form(byte[] octets, LongConsumer memory) {
-    String text = new String(octets, StandardCharsets.ISO_8859_1);
-    long separators =
-        text.chars().filter(character -> character == '&' || character == ';').count();
-    memory.accept(text.length() + FIELD * (separators + 1));
+    long separators = IntStream.range(0, octets.length).filter(at -> octets[at] == '&').count();
+    memory.accept(octets.length + FIELD * (separators + 1));
     try {
-      return fields(PercentDecoder.parameters(text));
+      return fields(UrlEncoded.fields(octets));
     } catch (IllegalArgumentException malformed) {
-      throw ApiError.invalid("the form has a malformed percent escape, or is not UTF-8");
+      throw ApiError.invalid("the form is not UTF-8");
     }
   }
 

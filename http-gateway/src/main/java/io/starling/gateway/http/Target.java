@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.transport.http.HttpExchange;
+import io.starling.transport.http.UrlEncoded;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +33,7 @@ public record Target(
 
   /** Reads a request. */
   public static Target of(HttpExchange exchange) {
-    return of(
-        exchange.scheme(), exchange.headers(), exchange.rawPath(), exchange.query().rawQuery());
+    return of(exchange.scheme(), exchange.headers(), exchange.rawPath(), exchange.rawQuery());
   }
 
   /** Returns the same without an exchange. */
@@ -68,7 +68,7 @@ public record Target(
     boolean isText = true;
     for (String segment : path.substring(Math.min(1, path.length())).split("/", -1)) {
       try {
-        segments.add(PercentDecoder.segment(segment));
+        segments.add(UrlEncoded.text(segment));
       } catch (IllegalArgumentException malformed) {
         segments.add(segment);
         isText = false;
@@ -87,9 +87,9 @@ public record Target(
    */
   public Map<String, List<String>> query() {
     try {
-      return PercentDecoder.parameters(queryString);
+      return UrlEncoded.fields(queryString);
     } catch (IllegalArgumentException malformed) {
-      throw ApiError.invalid("the query has a malformed percent escape, or is not UTF-8");
+      throw ApiError.invalid("the query is not UTF-8");
     }
   }
 

@@ -115,6 +115,15 @@ class ApiSpellingsTest {
   }
 
   @Test
+  void aSemicolonIsPartOfAValue() {
+    assertThat(api.told("GET", "/query?id=tea;milk", "")).contains("[\"tea;milk\"]");
+    assertThat(
+            api.told(
+                "POST", "/body", "a=1;b=100%", "Content-Type", "application/x-www-form-urlencoded"))
+        .isEqualTo("200 {\"a\":\"1;b=100%\"}");
+  }
+
+  @Test
   void whatIsNotUtf8IsRefusedWhereverItStands() {
     assertThat(api.told("GET", "/names/caf%C3%A9", "")).isEqualTo("200 \"café\"");
     assertThat(api.told("GET", "/names/caf%E9", "")).startsWith("400 ");

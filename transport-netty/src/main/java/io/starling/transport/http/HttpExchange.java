@@ -21,6 +21,7 @@ import io.starling.transport.link.HttpLink;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,16 +41,14 @@ public final class HttpExchange {
   private final HttpConnection connection;
   private final FullHttpRequest request;
   private final ConnectionInfo connectionInfo;
-  private final QueryStringDecoder query;
+  private final QueryStringDecoder target;
   private final AtomicBoolean responded = new AtomicBoolean();
 
   HttpExchange(HttpConnection connection, FullHttpRequest request, ConnectionInfo connectionInfo) {
     this.connection = connection;
     this.request = request;
     this.connectionInfo = connectionInfo;
-    // All parameters that the first line has room for; by default, some would be left out.
-    this.query =
-        new QueryStringDecoder(request.uri(), StandardCharsets.UTF_8, true, Integer.MAX_VALUE);
+    this.target = new QueryStringDecoder(request.uri());
   }
 
   /** Returns the method. */
@@ -59,17 +58,29 @@ public final class HttpExchange {
 
   /** Returns the path, decoded, without the query. */
   public String path() {
-    return query.path();
+    return target.path();
   }
 
   /** Returns the path as it was sent, with its escapes. */
   public String rawPath() {
-    return query.rawPath();
+    return target.rawPath();
   }
 
-  /** Returns the target with its query parameters. */
-  public QueryStringDecoder query() {
-    return query;
+  /** Returns the query as it was sent, without the question mark. */
+  public String rawQuery() {
+    String uri = request.uri();
+    int fragment = uri.indexOf('#');
+    int end = fragment < 0 ? uri.length() : fragment;
+    return uri.substring(Math.min(rawPath().length() + 1, end), end);
+  }
+
+  /**
+   * Returns the query's parameters.
+   *
+   * @throws IllegalArgumentException if they are not UTF-8
+   */
+  public Map<String, List<String>> query() {
+    return UrlEncoded.fields(rawQuery());
   }
 
   /** Returns the request's headers. */

@@ -3,11 +3,12 @@ package io.starling.connectors.openapi;
 import static io.starling.wamp.message.Untyped.list;
 import static io.starling.wamp.message.Untyped.object;
 
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.connectors.document.HeaderNames;
 import io.starling.connectors.request.BodyTemplate;
 import io.starling.documents.expression.Sizes;
 import io.starling.kit.files.MediaTypes;
+import io.starling.transport.http.UrlEncoded;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -112,9 +113,12 @@ final class OperationImport {
     if (query.contains("{")) {
       throw new Inexpressible("its path contains a query with placeholders");
     }
-    new QueryStringDecoder(query, false)
-        .parameters()
-        .forEach((name, values) -> section("query").putIfAbsent(name, values.getFirst()));
+    try {
+      UrlEncoded.fields(query.getBytes(StandardCharsets.UTF_8))
+          .forEach((name, values) -> section("query").putIfAbsent(name, values.getFirst()));
+    } catch (IllegalArgumentException _) {
+      throw new Inexpressible("its path contains a query that is not UTF-8");
+    }
   }
 
   /** Returns the parameters. Those of the operation override those of its path item. */

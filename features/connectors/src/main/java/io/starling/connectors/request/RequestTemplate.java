@@ -4,9 +4,9 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.documents.expression.BoundedWriter;
 import io.starling.documents.expression.Context;
+import io.starling.transport.http.UrlEncoded;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ public record RequestTemplate(
     writePath(context, out);
     List<String> names = new ArrayList<>(namesOf(query));
     if (!fixedQuery.isEmpty()) {
-      names.addAll(new QueryStringDecoder(fixedQuery, false).parameters().keySet());
+      names.addAll(UrlEncoded.names(fixedQuery));
       out.text("?").text(fixedQuery);
     }
     Pairs pairs = new Pairs(out, fixedQuery.isEmpty() ? "?" : "&", "&");

@@ -116,9 +116,9 @@ final class BridgeRequest {
 
   private Map<String, List<String>> query() {
     try {
-      return exchange.query().parameters();
+      return exchange.query();
     } catch (IllegalArgumentException _) {
-      throw ApiError.invalid("the query has a malformed percent escape");
+      throw ApiError.invalid("the query is not UTF-8");
     }
   }
 

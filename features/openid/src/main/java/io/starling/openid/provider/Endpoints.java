@@ -1,15 +1,16 @@
 package io.starling.openid.provider;
 
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.openid.provider.Messages.Metadata;
 import io.starling.security.model.OAuthIssuer;
 import io.starling.settings.binding.Location;
 import io.starling.settings.binding.Spelling;
+import io.starling.transport.http.UrlEncoded;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +56,8 @@ record Endpoints(Map<String, String> overrides, @Nullable String authMethod) {
     URI url = WebUrls.parse(text);
     return url != null
         && url.getRawFragment() == null
-        && new QueryStringDecoder(url)
-            .parameters().keySet().stream().noneMatch(RequestParameters::isReserved);
+        && UrlEncoded.names(Objects.requireNonNullElse(url.getRawQuery(), "")).stream()
+            .noneMatch(RequestParameters::isReserved);
   }
 
   boolean needDiscovery() {

@@ -9,9 +9,8 @@ import io.starling.kit.files.MediaTypes;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.HttpExchange;
+import io.starling.transport.http.UrlEncoded;
 import io.starling.wamp.message.Untyped;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +64,8 @@ record Request(
           exchange.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : exchange.method(),
           path,
           segments(path),
-          exchange.query().parameters(),
-          emptyParameters(exchange.query().rawQuery()),
+          exchange.query(),
+          emptyParameters(exchange.rawQuery()),
           exchange.headers().get(HttpHeaderNames.AUTHORIZATION),
           exchange.headers().get(REALM_HEADER),
           ConsoleLogins.Browser.of(exchange),
@@ -75,17 +74,14 @@ record Request(
           exchange.origin(),
           exchange.headers().get(HttpHeaderNames.ACCEPT, "").contains("text/event-stream"));
     } catch (IllegalArgumentException malformed) {
-      throw ApiError.invalid("the URL has a malformed percent escape");
+      throw ApiError.invalid("the URL is not UTF-8");
     }
   }
 
   private static Set<String> emptyParameters(String rawQuery) {
-    return Stream.of(rawQuery.split("[&;]", -1))
-        .filter(parameter -> parameter.endsWith("="))
-        .map(
-            parameter ->
-                URLDecoder.decode(
-                    parameter.substring(0, parameter.length() - 1), StandardCharsets.UTF_8))
+    return Stream.of(rawQuery.split("&", -1))
+        .filter(parameter -> parameter.indexOf('=') == parameter.length() - 1)
+        .flatMap(parameter -> UrlEncoded.fields(parameter).keySet().stream())
         .collect(Collectors.toSet());
   }
 
@@ -97,7 +93,7 @@ record Request(
   private static List<String> segments(String rawPath) {
     List<String> segments = new ArrayList<>();
     for (String segment : rawPath.substring(1).split("/", -1)) {
-      segments.add(URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8));
+      segments.add(UrlEncoded.text(segment));
     }
     return segments;
   }

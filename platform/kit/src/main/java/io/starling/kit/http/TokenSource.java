@@ -8,9 +8,9 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.documents.json.Json;
 import io.starling.settings.Secret;
+import io.starling.transport.http.UrlEncoded;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -93,12 +93,7 @@ public final class TokenSource {
 
   private static Map<String, String> fieldsOfForm(String form) {
     Map<String, String> fields = new HashMap<>();
-    QueryStringDecoder.builder()
-        .hasPath(false)
-        .semicolonIsNormalChar(true)
-        .build(form)
-        .parameters()
-        .forEach((name, values) -> fields.put(name, values.getFirst()));
+    UrlEncoded.fields(form).forEach((name, values) -> fields.put(name, values.getFirst()));
     return fields;
   }
 

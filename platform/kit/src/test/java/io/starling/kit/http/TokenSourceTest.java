@@ -50,7 +50,7 @@ class TokenSourceTest {
       strings = {
         "",
         "access_token=",
-        "access_token=%zz",
+        "access_token=%E9",
         "access_token=a%0D%0Ab",
         "{\"access_token\": \"a\"",
         "<a href='/login?a=b&access_token=c'>"
