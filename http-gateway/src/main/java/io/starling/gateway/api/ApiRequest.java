@@ -17,6 +17,8 @@ import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.gateway.endpoint.Endpoint.Security;
 import io.starling.gateway.endpoint.Forwarding;
 import io.starling.gateway.endpoint.OnDemand;
+import io.starling.gateway.endpoint.PathPattern;
+import io.starling.gateway.endpoint.PathTable;
 import io.starling.gateway.endpoint.Rendered;
 import io.starling.gateway.endpoint.RequestFacts;
 import io.starling.gateway.endpoint.SentSecrets;
@@ -93,6 +95,7 @@ final class ApiRequest {
   private final Services services;
   private final Responder responder;
   private final Endpoint endpoint;
+  private final PathPattern pattern;
   private final Operation operation;
   private final Login login;
   private final @Nullable Body body;
@@ -123,10 +126,12 @@ final class ApiRequest {
       Services services,
       HttpExchange exchange,
       Responder responder,
-      Endpoint endpoint,
+      PathTable.Place place,
       Operation operation,
       Map<String, @Nullable Object> request) {
     this.services = services;
+    this.endpoint = place.endpoint();
+    this.pattern = place.pattern();
     this.method = exchange.method();
     this.path = exchange.rawPath();
     this.headers = exchange.headers();
@@ -140,7 +145,6 @@ final class ApiRequest {
               request.put("body", null); // It counts no more, and an answer may flow for hours.
               responder.answered().accept(status);
             });
-    this.endpoint = endpoint;
     this.operation = operation;
     this.request = request;
     this.login = Login.of(endpoint, exchange);
@@ -453,8 +457,10 @@ final class ApiRequest {
     boolean isUnchanged = Forwarding.isAsItComes(operation);
     // An answer that is read here is needed whole, though only its head may be wanted.
     HttpMethod asked = isUnchanged || !method.equals(HttpMethod.HEAD) ? method : HttpMethod.GET;
-    Upstreams.Request sent =
-        Forwarding.request(forward, context, new Forwarding.Came(asked, path, headers, octets));
+    Forwarding.Came came =
+        new Forwarding.Came(
+            asked, path, pattern.restOf(path), responder.exchange().rawQuery(), headers, octets);
+    Upstreams.Request sent = Forwarding.request(forward, context, came);
     if (trace != null) {
       trace.forEach(sent.headers()::set);
     }

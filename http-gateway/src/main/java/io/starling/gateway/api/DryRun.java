@@ -9,6 +9,7 @@ import io.starling.gateway.endpoint.Arguments;
 import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
+import io.starling.gateway.endpoint.Forwarding;
 import io.starling.gateway.endpoint.PathTable;
 import io.starling.gateway.endpoint.Rendered;
 import io.starling.gateway.endpoint.RequestFacts;
@@ -88,16 +89,17 @@ final class DryRun {
 
   private Map<String, @Nullable Object> told(Request request, @Nullable Map<String, ?> result) {
     Target target = Target.of("http", request.headers, request.target);
-    PathTable.Match match =
-        PathClaims.of(specifications)
-            .table()
-            .find(target.host(), target.scheme(), target.segments());
+    PathTable table = PathClaims.of(specifications).table();
+    PathTable.Match match = table.find(target.host(), target.scheme(), target.segments());
     Operation operation =
         match == null ? null : match.place().endpoint().operations().get(request.method);
     if (match == null || operation == null) {
       throw new IllegalArgumentException(
           (match == null ? "404: no path" : "405: no method")
               + " in the specification matches this request");
+    }
+    if (operation.action() instanceof Action.Forward forward) {
+      Forwarding.check(forward, target, table, match.place());
     }
     Endpoint endpoint = match.place().endpoint();
     Map<String, @Nullable Object> facts =

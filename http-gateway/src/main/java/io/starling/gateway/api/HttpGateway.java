@@ -10,6 +10,7 @@ import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Security;
+import io.starling.gateway.endpoint.Forwarding;
 import io.starling.gateway.endpoint.PathTable;
 import io.starling.gateway.endpoint.RequestFacts;
 import io.starling.gateway.http.Bodies;
@@ -327,12 +328,16 @@ public final class HttpGateway implements AutoCloseable {
       new TokenRequest(services, plain, endpoint.realm(), token).begin();
       return;
     }
+    if (operation.action() instanceof Action.Forward forward) {
+      Forwarding.check(forward, target, specifications.table(), match.place());
+    }
     boolean isForwarded = operation.action() instanceof Action.Forward;
     String mediaType =
         isForwarded ? Bodies.JSON : acceptable(exchange.headers(), endpoint.media().provides());
     Responder responder =
         new Responder(exchange, plain.access(), mediaType, plain.answered(), plain.allowsCookies());
-    ApiRequest served = new ApiRequest(services, exchange, responder, endpoint, operation, request);
+    ApiRequest served =
+        new ApiRequest(services, exchange, responder, match.place(), operation, request);
     boolean needsNobody =
         endpoint.security() instanceof Security.Open
             && ((isForwarded && !limitsAnonymous(endpoint.realm()))

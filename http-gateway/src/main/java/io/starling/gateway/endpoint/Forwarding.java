@@ -12,6 +12,7 @@ import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.gateway.http.Bodies;
+import io.starling.gateway.http.Target;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.files.MediaTypes;
 import io.starling.kit.http.NoAnswer;
@@ -73,19 +74,38 @@ public final class Forwarding {
     return new Expression.Path(BODY_OF_RESULT);
   }
 
-  /** A request as it came. */
+  /**
+   * A request as it came.
+   *
+   * @param rest the part of the path that {@code [...]} stands for
+   */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  public record Came(HttpMethod method, String path, HttpHeaders headers, byte[] body) {}
+  public record Came(
+      HttpMethod method,
+      String path,
+      String rest,
+      String query,
+      HttpHeaders headers,
+      byte[] body) {}
+
+  /**
+   * Refuses a request that must not be forwarded, whoever sends it.
+   *
+   * @param place the route that the table has for the request
+   * @throws ApiError if it is such a request
+   */
+  public static void check(
+      Action.Forward forward, Target target, PathTable table, PathTable.Place place) {
+    if (!target.path().startsWith("/")) {
+      throw ApiError.invalid("the path must start with a slash");
+    }
+    if (UriText.readsPath(forward.path()) && table.isAmbiguous(target, place)) {
+      throw ApiError.invalid("the path is ambiguous: the service could take it for another route");
+    }
+  }
 
   /** Makes a request of one that came. */
   public static Upstreams.Request request(Action.Forward forward, Context context, Came came) {
-    Map<?, ?> request =
-        context.names().get("request") instanceof Map<?, ?> facts ? facts : Map.of();
-    String path = uri(forward.path(), context, came.path);
-    if (!(forward.path() instanceof Expression.Constant)) {
-      UriText.checkStays(path);
-    }
-    String query = uri(forward.query(), context, String.valueOf(request.get("query_string")));
     HttpHeaders headers = headers(forward, context, came.headers);
     Expression other = otherBody(forward, headers, came.headers);
     byte[] body = other == null ? came.body : said(other, context, headers);
@@ -95,7 +115,7 @@ public final class Forwarding {
     }
     return new Upstreams.Request(
         method(forward.method(), context, came.method),
-        (path.startsWith("/") ? path : "/" + path) + (query.isEmpty() ? "" : "?" + query),
+        UriText.target(forward, context, came),
         headers,
         body,
         millis(forward.connectTimeout(), context),
@@ -137,10 +157,6 @@ public final class Forwarding {
     if (Objects.equals(sent.get(name), came.get(name))) {
       sent.remove(name);
     }
-  }
-
-  private static String uri(@Nullable Expression said, Context context, String otherwise) {
-    return said == null ? otherwise : UriText.of(said, context);
   }
 
   public static HttpMethod method(

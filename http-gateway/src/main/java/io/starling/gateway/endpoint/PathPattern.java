@@ -19,7 +19,7 @@ public record PathPattern(List<String> segments, List<String> names, boolean isO
 
   public static final String REST = "[...]";
   private static final int VARIANTS_MAX = 32;
-  private static final int SEGMENTS_MAX = 64;
+  public static final int SEGMENTS_MAX = 64;
 
   /**
    * Reads a path, of which parts between brackets may be left out.
@@ -88,6 +88,15 @@ public record PathPattern(List<String> segments, List<String> names, boolean isO
       throw new IllegalArgumentException("has more than " + SEGMENTS_MAX + " segments");
     }
     return new PathPattern(List.copyOf(segments), List.copyOf(names), isOpen);
+  }
+
+  /** Returns the part of a matching path that {@code [...]} stands for, as it was sent. */
+  public String restOf(String path) {
+    int slash = 0;
+    for (int i = 0; i < segments.size() && slash >= 0; i++) {
+      slash = path.indexOf('/', slash + 1);
+    }
+    return isOpen && slash >= 0 ? path.substring(slash + 1) : "";
   }
 
   /** Returns whether its first segment is a word. */

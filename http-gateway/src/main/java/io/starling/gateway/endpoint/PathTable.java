@@ -1,10 +1,16 @@
 package io.starling.gateway.endpoint;
 
+import io.starling.gateway.http.Target;
+import io.starling.kit.http.PathReadings;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +38,10 @@ public final class PathTable {
 
   private static final class Node {
     private final Map<String, Node> words = new HashMap<>();
+
+    /** The nodes of the words that are not in lower case, by their {@link #folded} spelling. */
+    private Map<String, List<Node>> capitalized = Map.of();
+
     private @Nullable Node any;
     private List<Place> places = List.of();
     private List<Place> open = List.of();
@@ -48,6 +58,32 @@ public final class PathTable {
 
     private boolean isOnlyOf(Uri owner) {
       return !isShared && realm != null && realm.equals(owner);
+    }
+
+    private Node addWord(String word) {
+      Node added = new Node();
+      if (!folded(word).equals(word)) {
+        capitalized = capitalized.isEmpty() ? new HashMap<>() : capitalized;
+        capitalized.computeIfAbsent(folded(word), _ -> new ArrayList<>(1)).add(added);
+      }
+      return added;
+    }
+
+    /** Returns the nodes of the words that a segment matches, the exact one first. */
+    private List<Node> matching(String segment, boolean ignoresCase) {
+      Node exact = words.get(segment);
+      if (!ignoresCase || words.isEmpty()) {
+        return exact == null ? List.of() : List.of(exact);
+      }
+      String folded = folded(segment);
+      Set<Node> all = new LinkedHashSet<>(Arrays.asList(exact, words.get(folded)));
+      all.addAll(capitalized.getOrDefault(folded, List.of()));
+      all.remove(null);
+      return List.copyOf(all);
+    }
+
+    private static String folded(String word) {
+      return word.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
     }
 
     private @Nullable Node next(String segment) {
@@ -74,7 +110,7 @@ public final class PathTable {
     node.belongsTo(realm);
     for (String segment : place.pattern.segments()) {
       if (!segment.equals(PathPattern.ANY)) {
-        node = node.words.computeIfAbsent(segment, _ -> new Node());
+        node = node.words.computeIfAbsent(segment, node::addWord);
       } else {
         Node next = node.any;
         if (next == null) {
@@ -106,47 +142,79 @@ public final class PathTable {
    * @param segments of the path, decoded, without empty ones at the end
    */
   public @Nullable Match find(String host, String scheme, List<String> segments) {
-    Match found = find(hosts.get(host), scheme, segments);
-    return found != null ? found : find(hosts.get(ANY_HOST), scheme, segments);
+    return find(host, new Search(scheme, segments, false));
   }
 
-  private static @Nullable Match find(@Nullable Node root, String scheme, List<String> segments) {
-    return root == null ? null : find(root, scheme, segments, 0, new ArrayList<>());
+  /**
+   * Returns whether a service could take a request's path for that of another route, and so serve
+   * it without that route's login. Many services, such as those of Express and ASP.NET, ignore
+   * case.
+   */
+  public boolean isAmbiguous(Target target, Place own) {
+    for (String reading : PathReadings.of(target.path())) {
+      List<String> segments = Target.segments(reading, PathPattern.SEGMENTS_MAX + 1);
+      Match other = find(target.host(), new Search(target.scheme(), segments, true));
+      if (other != null && !other.place.endpoint.path().equals(own.endpoint.path())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * What is looked for.
+   *
+   * @param isLoose whether words match in any case, and places of any scheme
+   */
+  private record Search(String scheme, List<String> segments, boolean isLoose) {
+
+    private @Nullable Place among(List<Place> places) {
+      for (Place place : places) {
+        if (place.endpoint.schemes().contains(scheme)) {
+          return place;
+        }
+      }
+      return isLoose && !places.isEmpty() ? places.getFirst() : null;
+    }
+  }
+
+  private @Nullable Match find(String host, Search search) {
+    Match found = find(hosts.get(host), search, 0, new ArrayList<>());
+    return found != null ? found : find(hosts.get(ANY_HOST), search, 0, new ArrayList<>());
   }
 
   private static @Nullable Match find(
-      Node node, String scheme, List<String> segments, int at, List<String> values) {
+      @Nullable Node node, Search search, int at, List<String> values) {
+    if (node == null) {
+      return null;
+    }
+    List<String> segments = search.segments;
     if (at == segments.size()) {
-      Place place = of(node.places, scheme);
+      Place place = search.among(node.places);
       if (place != null) {
         return new Match(place, List.copyOf(values), List.of());
       }
     } else {
       String segment = segments.get(at);
-      Node word = node.words.get(segment);
-      Match found = word == null ? null : find(word, scheme, segments, at + 1, values);
-      if (found == null && node.any != null && !segment.isEmpty()) {
-        values.add(segment);
-        found = find(node.any, scheme, segments, at + 1, values);
-        values.removeLast();
+      for (Node word : node.matching(segment, search.isLoose)) {
+        Match found = find(word, search, at + 1, values);
+        if (found != null) {
+          return found;
+        }
       }
-      if (found != null) {
-        return found;
+      if (node.any != null && !segment.isEmpty()) {
+        values.add(segment);
+        Match found = find(node.any, search, at + 1, values);
+        values.removeLast();
+        if (found != null) {
+          return found;
+        }
       }
     }
-    Place open = of(node.open, scheme);
+    Place open = search.among(node.open);
     return open == null
         ? null
         : new Match(open, List.copyOf(values), segments.subList(at, segments.size()));
-  }
-
-  private static @Nullable Place of(List<Place> places, String scheme) {
-    for (Place place : places) {
-      if (place.endpoint.schemes().contains(scheme)) {
-        return place;
-      }
-    }
-    return null;
   }
 
   // ---------------------------------------------------------------------------- conflicts

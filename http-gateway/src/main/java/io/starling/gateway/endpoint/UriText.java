@@ -1,17 +1,20 @@
 package io.starling.gateway.endpoint;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.Expression.Constant;
 import io.starling.documents.expression.Expression.Path;
 import io.starling.documents.expression.Expression.Text;
 import io.starling.documents.expression.ExpressionException;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import io.starling.gateway.endpoint.Endpoint.Action;
+import io.starling.gateway.http.Target;
+import io.starling.kit.http.PathReadings;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Parts of URIs that are made of values (RFC 3986). */
 final class UriText {
@@ -19,52 +22,43 @@ final class UriText {
   private static final String NOT_IN_URIS = "\"<>\\^`{|}";
   private static final String UNRESERVED = "-._~";
 
+  private static final Path PATH = new Path(List.of("request", "path"));
   private static final Path PATH_INFO = new Path(List.of("request", "path_info"));
-
-  /** What stands in the request as it was sent. */
-  private static final Set<Path> AS_SENT =
-      Set.of(new Path(List.of("request", "path")), new Path(List.of("request", "query_string")));
+  private static final Path QUERY = new Path(List.of("request", "query_string"));
+  private static final List<String> BINDINGS = List.of("request", "bindings");
 
   private UriText() {}
 
   /** Returns a text in which what a URI cannot have is escaped. */
   static String escaped(String text) {
-    return escaped(text, octet -> octet > ' ' && octet < 0x7F && NOT_IN_URIS.indexOf(octet) < 0);
+    return escaped(
+        text.getBytes(UTF_8),
+        octet -> octet > ' ' && octet < 0x7F && NOT_IN_URIS.indexOf(octet) < 0);
+  }
+
+  /**
+   * Returns a part of a request's target. Only octets that no request line can have are escaped.
+   */
+  static String asSent(String octets) {
+    return escaped(octets.getBytes(ISO_8859_1), octet -> octet > ' ' && octet < 0x7F);
   }
 
   /** Returns a value that stands for itself, whatever separators are in it. */
   private static String quoted(String value) {
-    if (value.equals(".") || value.equals("..")) {
-      throw new ExpressionException("'" + value + "' is not allowed as a path segment");
-    }
     return escaped(
-        value,
+        value.getBytes(UTF_8),
         octet ->
             (octet < 0x7F && octet > 0 && Character.isLetterOrDigit(octet))
                 || UNRESERVED.indexOf(octet) >= 0);
-  }
-
-  /**
-   * Refuses a path that leads out of the one that it begins with: a service would go there.
-   *
-   * @throws ExpressionException when it does
-   */
-  static void checkStays(String path) {
-    for (String segment : path.split("/", -1)) {
-      String name = segment.replaceAll("(?i)%2e", ".");
-      if (name.equals(".") || name.equals("..")) {
-        throw new ExpressionException("'" + segment + "' is not allowed as a path segment");
-      }
-    }
   }
 
   private interface Allowed {
     boolean has(byte octet);
   }
 
-  private static String escaped(String text, Allowed allowed) {
+  private static String escaped(byte[] octets, Allowed allowed) {
     StringBuilder uri = new StringBuilder();
-    for (byte octet : text.getBytes(StandardCharsets.UTF_8)) {
+    for (byte octet : octets) {
       if (allowed.has(octet)) {
         uri.append((char) octet);
       } else {
@@ -74,18 +68,44 @@ final class UriText {
     return uri.toString();
   }
 
+  /** Returns whether a forwarded path has any part of the request's path. */
+  static boolean readsPath(@Nullable Expression path) {
+    return path == null
+        || path.needs(PATH.names())
+        || path.needs(PATH_INFO.names())
+        || path.needs(BINDINGS);
+  }
+
   /**
-   * Returns a path or a query that a specification makes. Values that are put into a text stay
-   * where they are put: a name with a slash or an ampersand does not lead anywhere else.
+   * Returns the target of a forwarded request. Values that are put into a text stay where they are
+   * put: a name with a slash or an ampersand does not lead anywhere else.
    *
-   * @throws ExpressionException when it is no text, or lacks something
+   * @throws ExpressionException when it is no text, lacks something, or leads out of its own path
    */
-  static String of(Expression said, Context context) {
-    if (said instanceof Text(List<Expression> parts)) {
-      return parts.stream().map(part -> part(part, context)).collect(Collectors.joining());
+  static String target(Action.Forward forward, Context context, Forwarding.Came came) {
+    String path =
+        forward.path() == null ? asSent(came.path()) : of(forward.path(), false, context, came);
+    if (!(forward.path() instanceof Constant) && PathReadings.hasDotSegment(pathOf(path))) {
+      throw new ExpressionException("'.' and '..' are not allowed as path segments");
     }
-    if (said.equals(PATH_INFO)) {
-      return part(said, context);
+    String query =
+        forward.query() == null ? asSent(came.query()) : of(forward.query(), true, context, came);
+    return (path.startsWith("/") ? path : "/" + path) + (query.isEmpty() ? "" : "?" + query);
+  }
+
+  /** Returns a target without its query. */
+  static String pathOf(String target) {
+    return target.split("\\?", 2)[0];
+  }
+
+  private static String of(
+      Expression said, boolean isQuery, Context context, Forwarding.Came came) {
+    if (said instanceof Text(List<Expression> parts)) {
+      return joined(parts, isQuery, context, came);
+    }
+    if (said instanceof Path
+        && (isQuery ? said.equals(QUERY) || said.equals(PATH_INFO) : readsPath(said))) {
+      return joined(List.of(said), isQuery, context, came);
     }
     if (said.valueIn(context) instanceof String text) {
       return escaped(text);
@@ -93,13 +113,22 @@ final class UriText {
     throw new ExpressionException("path and query_string must be strings");
   }
 
-  private static String part(Expression part, Context context) {
-    String text = String.valueOf(new Text(List.of(part)).valueIn(context));
-    if (part instanceof Constant || AS_SENT.contains(part)) {
-      return escaped(text);
+  private static String joined(
+      List<Expression> parts, boolean isQuery, Context context, Forwarding.Came came) {
+    StringBuilder uri = new StringBuilder();
+    for (int i = 0; i < parts.size(); i++) {
+      Expression part = parts.get(i);
+      boolean isInQuery = isQuery || uri.indexOf("?") >= 0;
+      if (isInQuery && part.equals(QUERY)) {
+        uri.append(escaped(asSent(came.query())));
+      } else if (!isInQuery && (part.equals(PATH) || part.equals(PATH_INFO))) {
+        String sent = asSent(part.equals(PATH) ? came.path() : came.rest());
+        uri.append(i == parts.size() - 1 ? sent : Target.withoutSlashesAtTheEnd(sent));
+      } else {
+        String text = String.valueOf(new Text(List.of(part)).valueIn(context));
+        uri.append(part instanceof Constant ? escaped(text) : quoted(text));
+      }
     }
-    return part.equals(PATH_INFO)
-        ? Arrays.stream(text.split("/", -1)).map(UriText::quoted).collect(Collectors.joining("/"))
-        : quoted(text);
+    return uri.toString();
   }
 }

@@ -52,7 +52,7 @@ public record Target(
     int colon = named.lastIndexOf(':');
     boolean hasPort = colon > named.lastIndexOf(']');
     List<String> segments = new ArrayList<>();
-    boolean isText = addSegments(path, segments);
+    boolean isText = addSegments(path, -1, segments);
     return new Target(
         scheme,
         hasPort ? named.substring(0, colon) : named,
@@ -63,10 +63,17 @@ public record Target(
         query);
   }
 
+  /** Returns the decoded segments of a path. The last of {@code limit} has all that remains. */
+  public static List<String> segments(String path, int limit) {
+    List<String> segments = new ArrayList<>();
+    addSegments(withoutSlashesAtTheEnd(path), limit, segments);
+    return segments;
+  }
+
   /** Adds the segments of a path; returns whether all of them are UTF-8. */
-  private static boolean addSegments(String path, List<String> segments) {
+  private static boolean addSegments(String path, int limit, List<String> segments) {
     boolean isText = true;
-    for (String segment : path.substring(Math.min(1, path.length())).split("/", -1)) {
+    for (String segment : path.substring(Math.min(1, path.length())).split("/", limit)) {
       try {
         segments.add(UrlEncoded.text(segment));
       } catch (IllegalArgumentException malformed) {
@@ -104,7 +111,7 @@ public record Target(
     }
   }
 
-  private static String withoutSlashesAtTheEnd(String path) {
+  public static String withoutSlashesAtTheEnd(String path) {
     int end = path.length();
     while (end > 1 && path.charAt(end - 1) == '/') {
       end--;

@@ -254,8 +254,8 @@ class ApiForwardTest {
     HttpApi api = api("gateway: {forward: {allow: [127.0.0.0/8]}}\n");
     assertThat(api.told("GET", "/users/a%20b?q=1%262", ""))
         .startsWith("200 GET /service/a%20b/of?q=1%262 ");
-    assertThat(api.told("GET", "/users/..%2F..%3Fx%0D%0AHost:%20y", ""))
-        .startsWith("200 GET /service/..%2F..%3Fx%0D%0AHost%3A%20y/of?q= ");
+    assertThat(api.told("GET", "/users/a%2F..%3Fx%0D%0AHost:%20y", ""))
+        .startsWith("200 GET /service/a%2F..%3Fx%0D%0AHost%3A%20y/of?q= ");
     assertThat(api.told("GET", "/users/%2E%2E", "")).startsWith("400 ");
     assertThat(api.told("GET", "/users/a?m=no%20method", "")).startsWith("400 ");
   }

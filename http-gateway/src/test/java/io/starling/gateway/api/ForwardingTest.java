@@ -78,7 +78,7 @@ class ForwardingTest {
         Forwarding.request(
             (Endpoint.Action.Forward) Objects.requireNonNull(operation).action(),
             context,
-            new Forwarding.Came(HttpMethod.POST, "/x", came, "a=1&b".getBytes(UTF_8)));
+            new Forwarding.Came(HttpMethod.POST, "/x", "", "", came, "a=1&b".getBytes(UTF_8)));
 
     assertThat(new String(request.body(), UTF_8)).isEqualTo(sent);
     assertThat(request.headers().get("content-encoding")).isEqualTo(encoding);

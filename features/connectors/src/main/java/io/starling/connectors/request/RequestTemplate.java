@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.BoundedWriter;
 import io.starling.documents.expression.Context;
+import io.starling.kit.http.PathReadings;
 import io.starling.transport.http.UrlEncoded;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,9 +75,8 @@ public record RequestTemplate(
       }
       out.text(literals.get(i + 1));
     }
-    String segments = out.toText() + "/";
-    if (segments.contains("/./") || segments.contains("/../")) {
-      throw new IllegalArgumentException("a value in the path cannot be . or ..");
+    if (PathReadings.hasDotSegment(out.toText())) {
+      throw new IllegalArgumentException("a value in the path cannot have . or .. as a segment");
     }
   }
 

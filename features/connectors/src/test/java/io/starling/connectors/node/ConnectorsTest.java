@@ -110,11 +110,11 @@ class ConnectorsTest {
         "method: POST, path: '/{id}', query: {tag: '{{call.kwargs.tags}}'}, body: {sum:"
             + " '{{call.kwargs.sum}}'}");
 
-    assertThat(call("pay", Map.of("id", "../a b?", "tags", List.of("x", "y&z"), "sum", 7)))
+    assertThat(call("pay", Map.of("id", "x/a b?", "tags", List.of("x", "y&z"), "sum", 7)))
         .isEqualTo(Map.of("paid", true));
 
     Request sent = service.requests("pay").getFirst();
-    assertThat(sent.target()).isEqualTo("/pay/..%2Fa%20b%3F?tag=x&tag=y%26z");
+    assertThat(sent.target()).isEqualTo("/pay/x%2Fa%20b%3F?tag=x&tag=y%26z");
     assertThat(sent.body()).isEqualTo("{\"sum\":7}");
     assertThat(sent.header("Authorization")).isEqualTo("Bearer hush/hush");
   }
@@ -126,6 +126,7 @@ class ConnectorsTest {
     for (Map<String, ?> kwargs :
         List.of(
             Map.of("id", ".."),
+            Map.of("id", "../admin"),
             Map.of("id", ""),
             Map.<String, String>of(),
             Map.of("id", "1", "note", "a\r\nHost: b"),
