@@ -33,6 +33,7 @@ import io.starling.transport.tls.TlsContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -367,7 +368,10 @@ final class ConnectionInitializer implements ListenerContext {
     if (sender.address != null && channel.hasAttr(FORWARDED)) {
       count(sender.address, channel, channel.attr(FORWARDED).get());
     }
-    ConnectionInfo client = arrival(channel, sender.address).calledBy(sender.scheme);
+    ConnectionInfo client = arrival(channel, sender.address);
+    if (!sender.chain.isEmpty()) {
+      client = client.byTrustedProxy(sender.chain, sender.scheme);
+    }
     return hops.isByProxy() && !sender.isClient ? client.hiddenByProxy() : client;
   }
 
@@ -403,13 +407,19 @@ final class ConnectionInitializer implements ListenerContext {
    *
    * @param scheme by which it was sent, as far as a trusted proxy says so; else empty
    * @param isClient whether trusted proxies name the sender, and no one before it
+   * @param chain as in {@link ConnectionInfo}
    */
-  private record Sender(@Nullable InetAddress address, String scheme, boolean isClient) {}
+  private record Sender(
+      @Nullable InetAddress address, String scheme, boolean isClient, List<String> chain) {}
 
   /**
    * Returns who has sent a request by a way that was told: whom the last trusted proxy speaks of.
    */
   private Sender sender(@Nullable InetAddress peer, Hops.Told told) {
+    if (peer == null || !isProxy(peer)) {
+      return new Sender(peer, "", false, List.of());
+    }
+    List<String> chain = new ArrayList<>(List.of(peer.getHostAddress()));
     InetAddress address = peer;
     int believed = 0;
     List<String> clients = told.clients();
@@ -419,16 +429,18 @@ final class ConnectionInitializer implements ListenerContext {
         break;
       }
       address = client;
+      chain.add(client.getHostAddress());
       believed++;
     }
     return new Sender(
         address,
-        isProxy(peer) ? told.scheme(Math.max(1, believed)) : "",
-        believed > 0 && believed == clients.size());
+        told.scheme(Math.max(1, believed)),
+        believed > 0 && believed == clients.size(),
+        chain.reversed());
   }
 
-  private boolean isProxy(@Nullable InetAddress address) {
-    return address != null && listener.proxies().isTrusted(address);
+  private boolean isProxy(InetAddress address) {
+    return listener.proxies().isTrusted(address);
   }
 
   private static @Nullable InetAddress parsed(String address) {

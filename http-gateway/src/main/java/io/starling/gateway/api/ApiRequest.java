@@ -19,6 +19,8 @@ import io.starling.gateway.endpoint.Forwarding;
 import io.starling.gateway.endpoint.OnDemand;
 import io.starling.gateway.endpoint.PathPattern;
 import io.starling.gateway.endpoint.PathTable;
+import io.starling.gateway.endpoint.ProxyHeaders;
+import io.starling.gateway.endpoint.Relocation;
 import io.starling.gateway.endpoint.Rendered;
 import io.starling.gateway.endpoint.RequestFacts;
 import io.starling.gateway.endpoint.SentSecrets;
@@ -457,20 +459,30 @@ final class ApiRequest {
     boolean isUnchanged = Forwarding.isAsItComes(operation);
     // An answer that is read here is needed whole, though only its head may be wanted.
     HttpMethod asked = isUnchanged || !method.equals(HttpMethod.HEAD) ? method : HttpMethod.GET;
+    HttpExchange exchange = responder.exchange();
     Forwarding.Came came =
         new Forwarding.Came(
-            asked, path, pattern.restOf(path), responder.exchange().rawQuery(), headers, octets);
+            asked,
+            path,
+            pattern.restOf(path),
+            exchange.rawQuery(),
+            ProxyHeaders.of(exchange, operation),
+            octets);
     Upstreams.Request sent = Forwarding.request(forward, context, came);
     if (trace != null) {
       trace.forEach(sent.headers()::set);
     }
-    if (!isUnchanged) { // What is packed is read more slowly here.
-      sent.headers().set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.IDENTITY);
-    }
     SentSecrets secrets =
         new SentSecrets(
             () -> services.secrets().apply(endpoint.realm()), forward.headers(), sent.headers());
-    FlowingAnswer flowing = new FlowingAnswer(responder, operation, sent.timeout(), secrets);
+    // What is packed is read more slowly here, and cannot be searched for secrets.
+    if (!isUnchanged || (forward.headers() != null && secrets.exist())) {
+      sent.headers().set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.IDENTITY);
+    }
+    Relocation relocation =
+        new Relocation(forward.upstream(), exchange.scheme(), path, sent.target());
+    FlowingAnswer flowing =
+        new FlowingAnswer(responder, operation, relocation, sent.timeout(), secrets);
     if (body != null) {
       body.forget();
     }
@@ -478,15 +490,18 @@ final class ApiRequest {
         services
             .upstreams()
             .apply(endpoint.realm())
-            .send(responder.exchange().eventLoop(), forward.upstream(), sent.withReader(flowing));
-    responder.exchange().onAbandoned(() -> coming.cancel(false));
+            .send(exchange.eventLoop(), forward.upstream(), sent.withReader(flowing));
+    exchange.onAbandoned(() -> coming.cancel(false));
     flowing.enough().thenRun(() -> coming.cancel(false));
     coming.whenComplete(
         (response, failure) -> {
           if (flowing.hasBegun()) {
             flowing.end(response != null);
           } else if (response != null) {
-            step(() -> forwarded(secrets.hiddenIn(Forwarding.filtered(operation, response))));
+            step(
+                () ->
+                    forwarded(
+                        secrets.hiddenIn(Forwarding.filtered(operation, relocation, response))));
           } else {
             LOG.atDebug().setCause(failure).log("an upstream service failed");
             fail(Forwarding.refusal(failure));

@@ -8,6 +8,7 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.gateway.endpoint.Forwarding;
+import io.starling.gateway.endpoint.Relocation;
 import io.starling.gateway.endpoint.Rendered;
 import io.starling.gateway.endpoint.SentSecrets;
 import io.starling.gateway.http.Bodies;
@@ -32,6 +33,7 @@ final class FlowingAnswer implements AnswerReader {
 
   private final Responder responder;
   private final Operation operation;
+  private final Relocation relocation;
   private final Duration silenceMax;
   private final SentSecrets secrets;
   private final CompletableFuture<Void> enough = new CompletableFuture<>();
@@ -50,10 +52,15 @@ final class FlowingAnswer implements AnswerReader {
    * @param silenceMax how long the service may say nothing
    */
   FlowingAnswer(
-      Responder responder, Operation operation, Duration silenceMax, SentSecrets secrets) {
+      Responder responder,
+      Operation operation,
+      Relocation relocation,
+      Duration silenceMax,
+      SentSecrets secrets) {
     this.secrets = secrets;
     this.responder = responder;
     this.operation = operation;
+    this.relocation = relocation;
     this.silenceMax = silenceMax;
   }
 
@@ -80,7 +87,8 @@ final class FlowingAnswer implements AnswerReader {
               ? Forwarding.answer(
                   reply,
                   Context.of(Map.of()),
-                  Forwarding.filtered(operation, new Upstreams.Response(status, headers, NOTHING)),
+                  Forwarding.filtered(
+                      operation, relocation, new Upstreams.Response(status, headers, NOTHING)),
                   Bodies.JSON)
               : null;
     } catch (ExpressionException | IllegalArgumentException unfit) {

@@ -12,6 +12,7 @@ import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Security;
 import io.starling.gateway.endpoint.Forwarding;
 import io.starling.gateway.endpoint.PathTable;
+import io.starling.gateway.endpoint.ProxyHeaders;
 import io.starling.gateway.endpoint.RequestFacts;
 import io.starling.gateway.http.Bodies;
 import io.starling.gateway.http.Preference;
@@ -305,7 +306,7 @@ public final class HttpGateway implements AutoCloseable {
         RequestFacts.request(RequestFacts.Sender.of(plain.id(), exchange), target, match);
     String method = exchange.method().name();
     Operation operation = endpoint.operations().get(method);
-    if (exchange.method().equals(HttpMethod.OPTIONS)) {
+    if (exchange.method().equals(HttpMethod.OPTIONS) && !forwardsOptions(exchange, operation)) {
       plain.allow(
           methods(endpoint),
           operation,
@@ -329,7 +330,7 @@ public final class HttpGateway implements AutoCloseable {
       return;
     }
     if (operation.action() instanceof Action.Forward forward) {
-      Forwarding.check(forward, target, specifications.table(), match.place());
+      Forwarding.check(forward, target, exchange.headers(), specifications.table(), match.place());
     }
     boolean isForwarded = operation.action() instanceof Action.Forward;
     String mediaType =
@@ -354,6 +355,14 @@ public final class HttpGateway implements AutoCloseable {
     Realm realm = directory.realm(name);
     Group group = realm == null ? null : realm.effectiveRules().groups().get(Group.ANONYMOUS);
     return group != null && !group.limits().equals(Quotas.NONE);
+  }
+
+  /** A preflight has no login, and the gateway decides which pages may send requests. */
+  private static boolean forwardsOptions(HttpExchange exchange, @Nullable Operation operation) {
+    return operation != null
+        && operation.action() instanceof Action.Forward
+        && !Cors.isPreflight(exchange)
+        && ProxyHeaders.maxForwards(exchange) != 0;
   }
 
   private static String acceptable(HttpHeaders headers, List<String> provided) {

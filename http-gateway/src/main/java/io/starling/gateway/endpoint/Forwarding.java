@@ -2,9 +2,9 @@ package io.starling.gateway.endpoint;
 
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.util.AsciiString;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
@@ -17,7 +17,6 @@ import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.files.MediaTypes;
 import io.starling.kit.http.NoAnswer;
 import io.starling.kit.http.Upstreams;
-import io.starling.security.ticket.Tickets;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,37 +28,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the requests of services, and answers of theirs. */
 public final class Forwarding {
 
   private static final int FIRST_OF_ERRORS = 400;
-
-  /** What belongs to one connection (RFC 9110, section 7.6.1). */
-  private static final List<AsciiString> OF_ONE_HOP =
-      Stream.of(
-              "connection",
-              "host",
-              "keep-alive",
-              "proxy-authenticate",
-              "proxy-authorization",
-              "proxy-connection",
-              "te",
-              "trailer",
-              "transfer-encoding",
-              "upgrade",
-              "expect",
-              // What Netty says of a stream of HTTP/2.
-              "x-http2-stream-id",
-              "x-http2-scheme",
-              "x-http2-path",
-              "x-http2-stream-promise-id",
-              "x-http2-stream-dependency-id",
-              "x-http2-stream-weight")
-          .map(AsciiString::cached)
-          .toList();
 
   private static final Expression BODY_OF_REQUEST = new Expression.Path(List.of("request", "body"));
   private static final List<String> BODY_OF_RESULT = List.of("action", "result", "body");
@@ -78,6 +52,7 @@ public final class Forwarding {
    * A request as it came.
    *
    * @param rest the part of the path that {@code [...]} stands for
+   * @param headers as {@link ProxyHeaders#of} returns them
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Came(
@@ -95,7 +70,15 @@ public final class Forwarding {
    * @throws ApiError if it is such a request
    */
   public static void check(
-      Action.Forward forward, Target target, PathTable table, PathTable.Place place) {
+      Action.Forward forward,
+      Target target,
+      HttpHeaders headers,
+      PathTable table,
+      PathTable.Place place) {
+    if (headers.containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true)) {
+      throw new ApiError(
+          501, "upgrade_not_supported", "the gateway does not forward WebSocket connections");
+    }
     if (!target.path().startsWith("/")) {
       throw ApiError.invalid("the path must start with a slash");
     }
@@ -106,7 +89,7 @@ public final class Forwarding {
 
   /** Makes a request of one that came. */
   public static Upstreams.Request request(Action.Forward forward, Context context, Came came) {
-    HttpHeaders headers = headers(forward, context, came.headers);
+    HttpHeaders headers = ProxyHeaders.toService(forward, context, came.headers);
     Expression other = otherBody(forward, headers, came.headers);
     byte[] body = other == null ? came.body : said(other, context, headers);
     if (other == null && came.headers.contains(HttpHeaderNames.CONTENT_ENCODING)) {
@@ -130,33 +113,6 @@ public final class Forwarding {
         Objects.equals(
             sent.get(HttpHeaderNames.CONTENT_TYPE), came.get(HttpHeaderNames.CONTENT_TYPE));
     return isOfSameType && BODY_OF_REQUEST.equals(forward.body()) ? null : forward.body();
-  }
-
-  private static HttpHeaders headers(Action.Forward forward, Context context, HttpHeaders came) {
-    HttpHeaders sent =
-        ofOneHopRemoved(
-                forward.headers() == null ? came : Rendered.headers(forward.headers(), context))
-            .remove(HttpHeaderNames.CONTENT_LENGTH);
-    forward.dropped().forEach(name -> removeIfFromClient(name, sent, came));
-    if (forward.dropsBearerTicket() && hasBearerTicket(came)) {
-      removeIfFromClient(HttpHeaderNames.AUTHORIZATION, sent, came);
-    }
-    if (forward.dropsCookies()) {
-      removeIfFromClient(HttpHeaderNames.COOKIE, sent, came);
-    }
-    return sent;
-  }
-
-  private static boolean hasBearerTicket(HttpHeaders headers) {
-    String login = headers.get(HttpHeaderNames.AUTHORIZATION, "");
-    return Tickets.isTicket(login.substring(login.indexOf(' ') + 1).strip());
-  }
-
-  /** Removes a header, unless the specification has given it a value of its own. */
-  private static void removeIfFromClient(CharSequence name, HttpHeaders sent, HttpHeaders came) {
-    if (Objects.equals(sent.get(name), came.get(name))) {
-      sent.remove(name);
-    }
   }
 
   public static HttpMethod method(
@@ -202,17 +158,6 @@ public final class Forwarding {
     };
   }
 
-  private static HttpHeaders ofOneHopRemoved(HttpHeaders headers) {
-    HttpHeaders kept = headers.copy();
-    for (String value : headers.getAll(HttpHeaderNames.CONNECTION)) {
-      for (String name : value.split(",", -1)) {
-        kept.remove(name.strip());
-      }
-    }
-    OF_ONE_HOP.forEach(kept::remove);
-    return kept;
-  }
-
   // ---------------------------------------------------------------------------- answers
 
   /** Returns what a client is told when there is no answer of the service. */
@@ -239,14 +184,23 @@ public final class Forwarding {
     return status >= FIRST_OF_ERRORS;
   }
 
-  /** Returns the response of a service without the headers that the operation drops. */
-  public static Upstreams.Response filtered(Operation operation, Upstreams.Response response) {
-    return operation.action() instanceof Action.Forward forward && forward.dropsCookies()
-        ? new Upstreams.Response(
-            response.status(),
-            response.headers().copy().remove(HttpHeaderNames.SET_COOKIE),
-            response.body())
-        : response;
+  /** Returns a service's response with the gateway's {@code Location}, and no dropped headers. */
+  public static Upstreams.Response filtered(
+      Operation operation, Relocation relocation, Upstreams.Response response) {
+    boolean dropsCookies =
+        operation.action() instanceof Action.Forward forward && forward.dropsCookies();
+    String location = response.headers().get(HttpHeaderNames.LOCATION);
+    if (!dropsCookies && location == null) {
+      return response;
+    }
+    HttpHeaders headers = response.headers().copy();
+    if (dropsCookies) {
+      headers.remove(HttpHeaderNames.SET_COOKIE);
+    }
+    if (location != null) {
+      headers.set(HttpHeaderNames.LOCATION, relocation.of(location));
+    }
+    return new Upstreams.Response(response.status(), headers, response.body());
   }
 
   /** Returns what a specification says of an answer; null for nothing. */
@@ -299,7 +253,7 @@ public final class Forwarding {
         && (status == null || status.isConstant());
   }
 
-  private static boolean isUntouched(Expression body) {
+  static boolean isUntouched(Expression body) {
     return body instanceof Expression.Path path
         && (path.names().equals(BODY_OF_RESULT) || path.names().equals(BODY_OF_ERROR));
   }
@@ -307,7 +261,7 @@ public final class Forwarding {
   /** Makes the answer: that of the service, but for what the specification says otherwise. */
   public static Rendered answer(
       @Nullable Reply reply, Context context, Upstreams.Response response, String mediaType) {
-    HttpHeaders headers = ofOneHopRemoved(response.headers());
+    HttpHeaders headers = ProxyHeaders.toClient(response.headers());
     if (reply == null) {
       return new Rendered(response.status(), headers, response.body());
     }

@@ -98,8 +98,13 @@ public record Rendered(int status, HttpHeaders headers, byte[] body) {
    * @throws ExpressionException when something is missing, or one cannot have its name
    */
   public static HttpHeaders headers(Expression said, Context context) {
+    return headers(said, said.valueIn(context));
+  }
+
+  /** Returns the same for an expression that has been evaluated. */
+  static HttpHeaders headers(Expression said, @Nullable Object values) {
     HttpHeaders headers = new DefaultHttpHeaders();
-    if (said.valueIn(context) instanceof Map<?, ?> map) {
+    if (values instanceof Map<?, ?> map) {
       map.forEach(
           (key, value) -> {
             String name = String.valueOf(key);

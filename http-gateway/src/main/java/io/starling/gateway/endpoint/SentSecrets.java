@@ -33,9 +33,11 @@ public record SentSecrets(
 
   /** Returns whether a response with this status must be masked. */
   public boolean concern(int status) {
-    if (!Forwarding.isError(status)) {
-      return false;
-    }
+    return Forwarding.isError(status) && exist();
+  }
+
+  /** Returns whether the request has any secret. */
+  public boolean exist() {
     NamedSecrets named = secrets.get();
     return !literals().isEmpty()
         || sent.entries().stream()

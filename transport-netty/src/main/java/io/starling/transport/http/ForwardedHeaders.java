@@ -2,15 +2,21 @@ package io.starling.transport.http;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http2.HttpConversionUtil.ExtensionHeaderNames;
 import io.netty.util.AsciiString;
+import io.starling.transport.link.ConnectionInfo;
 import io.starling.transport.link.Hops;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Reads how proxies tell the way of a request. Anybody can write these headers, so only what
- * trusted proxies added counts.
+ * Reads and writes how proxies tell the way of a request. Anybody can write these headers, so only
+ * what trusted proxies added counts.
  */
 final class ForwardedHeaders {
 
@@ -20,6 +26,12 @@ final class ForwardedHeaders {
   private static final AsciiString FORWARDED = AsciiString.cached("forwarded");
   private static final AsciiString FORWARDED_FOR = AsciiString.cached("x-forwarded-for");
   private static final AsciiString FORWARDED_PROTO = AsciiString.cached("x-forwarded-proto");
+  private static final AsciiString FORWARDED_HOST = AsciiString.cached("x-forwarded-host");
+  private static final AsciiString REAL_IP = AsciiString.cached("x-real-ip");
+
+  /** CGI and WSGI read an underscore as a hyphen. */
+  private static final Pattern FORGEABLE =
+      Pattern.compile("(?i)forwarded|x[-_]real[-_]ip|x[-_]forwarded[-_].*");
 
   private ForwardedHeaders() {}
 
@@ -42,8 +54,51 @@ final class ForwardedHeaders {
   static boolean isByProxy(HttpHeaders headers) {
     return headers.contains(FORWARDED_FOR)
         || headers.contains(FORWARDED)
-        || headers.contains("x-real-ip")
+        || headers.contains(REAL_IP)
         || headers.contains(HttpHeaderNames.VIA);
+  }
+
+  /**
+   * Writes the way of a request into the headers with which it is forwarded. Even a trusted proxy
+   * passes on addresses that its client has made up, so only the verified ones are written.
+   */
+  static void write(HttpRequest request, ConnectionInfo client, HttpHeaders sent) {
+    boolean isTrusted = !client.chain().isEmpty();
+    Matcher forgeable = FORGEABLE.matcher("");
+    for (Map.Entry<String, String> header : request.headers()) {
+      String name = header.getKey();
+      if (forgeable.reset(name).matches() && (!isTrusted || name.contains("_"))) {
+        sent.remove(name);
+      }
+    }
+    String address = client.address();
+    if (address != null) {
+      sent.set(REAL_IP, address);
+      sent.set(FORWARDED_FOR, isTrusted ? String.join(", ", client.chain()) : address);
+    }
+    String scheme = client.isByHttps() ? "https" : "http";
+    sent.set(FORWARDED_PROTO, scheme);
+    String host = sent.get(FORWARDED_HOST, request.headers().get(HttpHeaderNames.HOST, ""));
+    if (!host.isEmpty()) {
+      sent.set(FORWARDED_HOST, host);
+    }
+    if (sent.contains(FORWARDED)) {
+      sent.set(FORWARDED, forwarded(client.chain(), scheme, host));
+    }
+    List<String> via = new ArrayList<>(sent.getAll(HttpHeaderNames.VIA));
+    boolean isHttp2 = request.headers().contains(ExtensionHeaderNames.STREAM_ID.text());
+    via.add((isHttp2 ? "2" : "1." + request.protocolVersion().minorVersion()) + " starling");
+    sent.set(HttpHeaderNames.VIA, String.join(", ", via));
+  }
+
+  /** Returns the value of {@code Forwarded} (RFC 7239). */
+  private static String forwarded(List<String> chain, String scheme, String host) {
+    List<String> elements = new ArrayList<>();
+    chain.forEach(
+        node -> elements.add("for=" + (node.contains(":") ? "\"[" + node + "]\"" : node)));
+    String name = host.replaceAll("[^\\w.:\\[\\]-].*", "");
+    elements.set(0, elements.getFirst() + ";proto=" + scheme + ";host=\"" + name + "\"");
+    return String.join(", ", elements);
   }
 
   private static List<String> elements(HttpHeaders headers, AsciiString name) {

@@ -178,6 +178,11 @@ public final class HttpExchange {
     return connectionInfo.isByHttps() ? "https" : "http";
   }
 
+  /** Sets the headers that tell a service who has sent this request, and removes forged ones. */
+  public void setForwardingHeaders(HttpHeaders forwarded) {
+    ForwardedHeaders.write(request, connectionInfo, forwarded);
+  }
+
   /** Returns the subject of the client's verified TLS certificate, or null. */
   public @Nullable String certificate() {
     return connectionInfo.certificate();

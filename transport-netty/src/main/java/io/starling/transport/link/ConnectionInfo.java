@@ -5,6 +5,7 @@ import io.starling.router.port.LoginCookies;
 import io.starling.router.port.Origin;
 import io.starling.wamp.message.SerializerFormat;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param isByHttps whether the client has called by {@code https}, here or at a trusted proxy
  * @param cookies as in {@link Origin}
  * @param isHiddenByProxy as in {@link Origin}
+ * @param chain the addresses of the client and of the trusted proxies after it; empty unless the
+ *     peer is a trusted proxy
  */
 public record ConnectionInfo(
     String listener,
@@ -38,7 +41,8 @@ public record ConnectionInfo(
     @Nullable String stranger,
     boolean isByHttps,
     LoginCookies cookies,
-    boolean isHiddenByProxy) {
+    boolean isHiddenByProxy,
+    List<String> chain) {
 
   /** A client that is no web page of a stranger. */
   public ConnectionInfo(
@@ -62,30 +66,32 @@ public record ConnectionInfo(
         null,
         secure,
         LoginCookies.NONE,
-        false);
+        false,
+        List.of());
   }
 
   /** Returns the same client, which is the script of a web page. */
   public ConnectionInfo ofStranger(String page) {
-    return with(page, isByHttps, isHiddenByProxy);
+    return with(page, isByHttps, isHiddenByProxy, chain);
   }
 
   /**
-   * Returns the same client, of which a trusted proxy says by which scheme it was called; or
-   * nothing.
+   * Returns the same client, whose request has come from a trusted proxy.
+   *
+   * @param scheme by which the client has called; empty if the proxy does not say
    */
-  public ConnectionInfo calledBy(String scheme) {
-    return scheme.isEmpty()
-        ? this
-        : with(stranger, scheme.equalsIgnoreCase("https"), isHiddenByProxy);
+  public ConnectionInfo byTrustedProxy(List<String> addresses, String scheme) {
+    boolean byHttps = scheme.isEmpty() ? isByHttps : scheme.equalsIgnoreCase("https");
+    return with(stranger, byHttps, isHiddenByProxy, addresses);
   }
 
   /** Returns the same client, whose address is probably only that of its proxy. */
   public ConnectionInfo hiddenByProxy() {
-    return with(stranger, isByHttps, true);
+    return with(stranger, isByHttps, true, chain);
   }
 
-  private ConnectionInfo with(@Nullable String page, boolean byHttps, boolean isHidden) {
+  private ConnectionInfo with(
+      @Nullable String page, boolean byHttps, boolean isHidden, List<String> addresses) {
     return new ConnectionInfo(
         listener,
         realms,
@@ -98,7 +104,8 @@ public record ConnectionInfo(
         page,
         byHttps,
         cookies,
-        isHidden);
+        isHidden,
+        addresses);
   }
 
   /** Returns this client with the login cookies of its request. */
@@ -115,7 +122,8 @@ public record ConnectionInfo(
         stranger,
         isByHttps,
         login,
-        isHiddenByProxy);
+        isHiddenByProxy,
+        chain);
   }
 
   /** Returns the client's address as such; null for Unix sockets. */

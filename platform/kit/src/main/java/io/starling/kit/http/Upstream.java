@@ -72,7 +72,7 @@ public record Upstream(boolean isTls, String host, int port, String basePath) {
   }
 
   /** Returns the header {@code Host} of requests. */
-  String authority() {
+  public String authority() {
     String name = host.indexOf(':') < 0 ? host : "[" + host + "]";
     return port == (isTls ? HTTPS : HTTP) ? name : name + ":" + port;
   }
