@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains a policy's decision for {@code starling why call}, as this node would make it. */
@@ -26,7 +28,7 @@ record PolicyExplainer(CallPolicies policies, SecurityDirectory directory) imple
 
   @Override
   public @Nullable Steering onCall(
-      Uri realm, Uri procedure, String caller, Set<String> groups, List<Callee> callees) {
+      Uri realm, Uri procedure, String caller, Set<String> groups, Targets targets) {
     CallPolicies.Active active = policies.match(realm, procedure);
     if (active == null) {
       return null;
@@ -40,16 +42,25 @@ record PolicyExplainer(CallPolicies policies, SecurityDirectory directory) imple
     List<Long> ejected =
         policy.ejection() == null ? List.of() : active.counts().ejected(System.nanoTime());
     Predicate<Callee> isEjected = callee -> ejected.contains(callee.session());
-    List<Callee> healthy = callees.stream().filter(isEjected.negate()).toList();
+    List<Callee> callees = targets.callees();
     List<Callee> chosen = callees;
+    boolean reachesConnector = false;
     Split split = policy.split();
     if (split != null) {
       Set<Role> roles = roles(realm, caller, groups);
       Split.Route route = split.route(caller, group -> roles.contains(new Role.OfGroup(group)));
+      Set<Integer> ofConnector = ofConnector(split, targets);
       Set<Integer> variants =
           route != null
               ? routed(split, route, caller, notes)
-              : weighted(split, caller, healthy.isEmpty() ? callees : healthy, notes);
+              : weighted(split, caller, available(split, targets, isEjected), notes);
+      for (int variant : variants.stream().filter(ofConnector::contains).sorted().toList()) {
+        reachesConnector = true;
+        notes.add(
+            variant == Split.OTHERS
+                ? "no such callee is registered, so the connector gets these calls"
+                : name(split, variant) + " has no callee, so the connector gets its calls");
+      }
       chosen =
           callees.stream().filter(it -> variants.contains(split.variantOf(it.labels()))).toList();
     }
@@ -69,6 +80,7 @@ record PolicyExplainer(CallPolicies policies, SecurityDirectory directory) imple
             .filter(callee -> !(hasAlternative && isEjected.test(callee)))
             .map(Callee::session)
             .collect(Collectors.toSet()),
+        reachesConnector,
         waiting == null ? null : TextForm.format(waiting.time()));
   }
 
@@ -99,12 +111,37 @@ record PolicyExplainer(CallPolicies policies, SecurityDirectory directory) imple
     return Set.of(split.variants().indexOf(route.to()));
   }
 
+  private static Set<Integer> variantsOf(Split split, Stream<Callee> callees) {
+    return callees.map(callee -> split.variantOf(callee.labels())).collect(Collectors.toSet());
+  }
+
+  /** Returns the variants that have no callee, if a connector serves them. */
+  private static Set<Integer> ofConnector(Split split, Targets targets) {
+    Set<Integer> registered = variantsOf(split, targets.callees().stream());
+    return IntStream.range(0, split.variants().size())
+        .filter(variant -> targets.hasConnector() && !registered.contains(variant))
+        .boxed()
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the variants to draw from. Ejected callees count only if nothing else is left. */
+  private static Set<Integer> available(Split split, Targets targets, Predicate<Callee> isEjected) {
+    Set<Integer> healthy =
+        new HashSet<>(variantsOf(split, targets.callees().stream().filter(isEjected.negate())));
+    ofConnector(split, targets).stream()
+        .filter(variant -> weight(split, variant) > 0)
+        .forEach(healthy::add);
+    return healthy.isEmpty() ? variantsOf(split, targets.callees().stream()) : healthy;
+  }
+
+  private static String name(Split split, int variant) {
+    return split.label() + "=" + split.variants().get(variant);
+  }
+
   private static Set<Integer> weighted(
-      Split split, String caller, List<Callee> callees, List<String> notes) {
+      Split split, String caller, Set<Integer> available, List<String> notes) {
     Map<Integer, Integer> weights =
-        callees.stream()
-            .map(callee -> split.variantOf(callee.labels()))
-            .distinct()
+        available.stream()
             .filter(variant -> weight(split, variant) > 0)
             .collect(Collectors.toMap(variant -> variant, variant -> weight(split, variant)));
     if (weights.isEmpty()) {
@@ -115,7 +152,7 @@ record PolicyExplainer(CallPolicies policies, SecurityDirectory directory) imple
     }
     if (split.sticky() == Split.Sticky.USER) {
       int variant = split.draw(Split.seedOf(caller), weights::containsKey);
-      notes.add(caller + " sticks to " + split.label() + "=" + split.variants().get(variant));
+      notes.add(caller + " sticks to " + name(split, variant));
       return Set.of(variant);
     }
     double total = weights.values().stream().mapToInt(Integer::intValue).sum();
@@ -123,9 +160,8 @@ record PolicyExplainer(CallPolicies policies, SecurityDirectory directory) imple
       notes.add(
           String.format(
               Locale.ROOT,
-              "%s=%s gets %s%% of the %s",
-              split.label(),
-              split.variants().get(variant),
+              "%s gets %s%% of the %s",
+              name(split, variant),
               Math.round(1000 * weight(split, variant) / total) / 10.0,
               split.sticky() == Split.Sticky.SESSION ? "sessions" : "calls"));
     }

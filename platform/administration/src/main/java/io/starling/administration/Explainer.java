@@ -33,12 +33,24 @@ public interface Explainer {
   record Callee(long session, Map<?, ?> labels) {}
 
   /**
+   * What can serve a call.
+   *
+   * @param hasConnector whether a connector serves the procedure too
+   */
+  record Targets(List<Callee> callees, boolean hasConnector) {}
+
+  /**
    * What a call policy does with a call.
    *
    * @param sessions the callees that the call can go to
+   * @param reachesConnector whether the call can go to a connector
    * @param waitTime how long the call waits for one of them, as text; null if it does not wait
    */
-  record Steering(List<Check> checks, Set<Long> sessions, @Nullable String waitTime) {}
+  record Steering(
+      List<Check> checks,
+      Set<Long> sessions,
+      boolean reachesConnector,
+      @Nullable String waitTime) {}
 
   /**
    * Returns what a call policy does with a call, or null if none applies.
@@ -46,7 +58,7 @@ public interface Explainer {
    * @param groups the caller's groups from external logins
    */
   default @Nullable Steering onCall(
-      Uri realm, Uri procedure, String caller, Set<String> groups, List<Callee> callees) {
+      Uri realm, Uri procedure, String caller, Set<String> groups, Targets targets) {
     return null;
   }
 
@@ -126,10 +138,10 @@ public interface Explainer {
 
       @Override
       public @Nullable Steering onCall(
-          Uri realm, Uri procedure, String caller, Set<String> groups, List<Callee> callees) {
-        Steering steering = first.onCall(realm, procedure, caller, groups, callees);
+          Uri realm, Uri procedure, String caller, Set<String> groups, Targets targets) {
+        Steering steering = first.onCall(realm, procedure, caller, groups, targets);
         return steering == null
-            ? second.onCall(realm, procedure, caller, groups, callees)
+            ? second.onCall(realm, procedure, caller, groups, targets)
             : steering;
       }
 

@@ -1,6 +1,7 @@
 package io.starling.administration;
 
 import io.starling.administration.Explainer.Steering;
+import io.starling.administration.Explainer.Targets;
 import io.starling.administration.WhyEvidence.Ending;
 import io.starling.router.port.Fate;
 import io.starling.router.port.Rejection;
@@ -35,14 +36,17 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
                   + ", with "
                   + callees.size()
                   + (callees.size() == 1 ? " callee" : " callees")));
-      Steering steering = features.onCall(realm, procedure, caller, groups, labelled(callees));
+      Targets targets =
+          new Targets(labelled(callees), Boolean.TRUE.equals(route.get("has_connector")));
+      Steering steering = features.onCall(realm, procedure, caller, groups, targets);
       return steering == null ? choose(callees, policy) : steer(steering, callees, policy);
     }
     if (Boolean.TRUE.equals(route.get("is_of_router"))) {
       report.require(Check.passes("registration", "the router itself provides this procedure"));
       return "the router";
     }
-    Steering steering = features.onCall(realm, procedure, caller, groups, List.of());
+    Steering steering =
+        features.onCall(realm, procedure, caller, groups, new Targets(List.of(), false));
     if (steering != null) {
       note(steering);
     }
@@ -72,6 +76,11 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
             .filter(
                 it -> steering.sessions().contains(WhyEvidence.number((Map<?, ?>) it, "session")))
             .toList();
+    if (steering.reachesConnector()) {
+      return chosen.stream().anyMatch(it -> ((Map<?, ?>) it).get("refusal") == null)
+          ? choose(chosen, policy) + ", or to the connector"
+          : "the connector";
+    }
     if (chosen.isEmpty()) {
       report.require(
           Check.fails(

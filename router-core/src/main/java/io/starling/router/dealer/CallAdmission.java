@@ -244,13 +244,11 @@ final class CallAdmission {
     return call;
   }
 
-  /** Passes a call to a built-in procedure, which may answer later. */
   private void answerItself(PendingCall call, Call request) {
     if (call.timeoutMillis() > 0) {
       calls.timeouts().start(call);
     }
-    Call traced = CallTrace.within(call.span(), request);
-    meta.handle(call.caller.peer, traced, new MetaAnswers(calls, call));
+    calls.answerItself(call, request);
   }
 
   /** Refuses a call that already counts against its caller's limits. */

@@ -56,7 +56,13 @@ final class CallProspects {
         call,
         here ->
             meta.surveyOthers(
-                call, request, replies -> call.result(told(registration, here, replies))));
+                call,
+                request,
+                replies -> {
+                  Map<String, Object> route = told(registration, here, replies);
+                  route.put("has_connector", meta.hasConnector(request.uri()));
+                  call.result(route);
+                }));
   }
 
   /** Answers with the callees of this node, each with its session and why it takes no call. */

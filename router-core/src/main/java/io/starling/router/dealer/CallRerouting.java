@@ -61,7 +61,7 @@ final class CallRerouting {
     boolean mayFindAnother =
         registration.policy != InvocationPolicy.SINGLE
             || call.isIdempotent()
-            || (policy != null && policy.mayWait());
+            || (policy != null && (policy.mayWait() || policy.policy.split() != null));
     BondyCall bondy = call.bondy();
     if ((mayFindAnother && mayStillMove(call, callee))
         || (bondy != null && bondy.isRetriedAfter(callee))) {

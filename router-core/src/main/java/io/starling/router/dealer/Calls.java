@@ -3,6 +3,7 @@ package io.starling.router.dealer;
 import io.starling.router.dealer.PendingCall.Chunk;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
+import io.starling.router.meta.MetaProcedures;
 import io.starling.router.policy.RetryBudget.Cause;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Fate;
@@ -12,6 +13,7 @@ import io.starling.router.port.Resource;
 import io.starling.router.port.SendResult;
 import io.starling.router.realm.Errors;
 import io.starling.router.realm.Rules;
+import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Cancel;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.Error;
@@ -50,6 +52,7 @@ final class Calls {
   private final CalleeBreakers breakers;
   private final PolicyLookup lookup;
   private final VacancyQuestions vacancies;
+  private final MetaProcedures meta;
 
   /** Created for the first call that has a policy. */
   private @Nullable PolicyOffers policies;
@@ -66,7 +69,9 @@ final class Calls {
       Procedures procedures,
       CalleeMail callees,
       PolicyLookup lookup,
-      VacancyQuestions vacancies) {
+      VacancyQuestions vacancies,
+      MetaProcedures meta) {
+    this.meta = meta;
     this.lookup = lookup;
     this.vacancies = vacancies;
     this.loop = loop;
@@ -128,6 +133,12 @@ final class Calls {
 
   EndedCalls ended() {
     return ended;
+  }
+
+  /** Passes a call to a built-in procedure or a connector, which may answer later. */
+  void answerItself(PendingCall call, Call request) {
+    Call traced = CallTrace.within(call.span(), request);
+    meta.handle(call.caller.peer, traced, new MetaAnswers(this, call));
   }
 
   // ------------------------------------------------------------------------- ending early

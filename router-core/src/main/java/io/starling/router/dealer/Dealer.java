@@ -64,12 +64,12 @@ public final class Dealer {
     this.procedures = procedures;
     VacancyQuestions vacancies = new VacancyQuestions(loop, procedures, meta.requests());
     vacancies.addTo(meta);
-    PolicyLookup lookup = new PolicyLookup(loop, rules, procedures, policies, written);
+    PolicyLookup lookup = new PolicyLookup(loop, rules, procedures, policies, written, meta);
     this.calls =
-        new Calls(loop, rules, procedures, new CalleeMail(loop, toNodes), lookup, vacancies);
+        new Calls(loop, rules, procedures, new CalleeMail(loop, toNodes), lookup, vacancies, meta);
     this.admission = new CallAdmission(calls, rules, procedures, meta, lookup);
     this.invocations = new Invocations(loop, rules, new CallerMail(loop, fromNodes));
-    ProcedureMeta descriptions = new ProcedureMeta(rules, procedures, written);
+    ProcedureMeta descriptions = new ProcedureMeta(rules, procedures, written, lookup);
     this.registrations =
         new Registrations(
             loop,

@@ -18,10 +18,12 @@ final class PolicyChoice {
   private static final double COLD_SHARE = 0.1;
 
   private final Loop loop;
+  private final PolicyLookup lookup;
   private final CalleeChoice choice;
 
-  PolicyChoice(Loop loop) {
+  PolicyChoice(Loop loop, PolicyLookup lookup) {
     this.loop = loop;
+    this.lookup = lookup;
     this.choice = new CalleeChoice(loop.random());
   }
 
@@ -32,18 +34,31 @@ final class PolicyChoice {
       return registration;
     }
     Split.Route route = state.route;
-    int variant = Split.OTHERS;
-    if (route != null) {
-      variant = split.variants().indexOf(route.to());
-    } else if (registration != null) {
-      variant = draw(state, split, registration);
-    }
+    int variant =
+        route == null ? draw(state, split, registration) : split.variants().indexOf(route.to());
     state.variant = split.variants().get(variant);
-    return registration == null ? null : registration.variant(split, variant);
+    return callees(registration, split, variant);
+  }
+
+  /**
+   * Returns whether a connector takes a call that has no {@link #candidates}. Under weights, a call
+   * has no label value only if every value's callees have refused it, which gives the connector no
+   * share.
+   */
+  boolean isForConnector(PolicyCall state) {
+    Split split = state.policy.split();
+    return split != null
+        && (!state.variant.isEmpty() || split.weights().isEmpty())
+        && lookup.hasConnector(state);
+  }
+
+  private static @Nullable Registration callees(
+      @Nullable Registration all, Split split, int variant) {
+    return all == null ? null : all.variant(split, variant);
   }
 
   /** Prefers variants with a usable callee, then those with an ejected one, then those with any. */
-  private int draw(PolicyCall state, Split split, Registration all) {
+  private int draw(PolicyCall state, Split split, @Nullable Registration all) {
     int variant = draw(state, split, all, callee -> isUsable(state, callee));
     if (variant < 0) {
       variant = draw(state, split, all, callee -> isPresent(state, callee));
@@ -54,9 +69,16 @@ final class PolicyChoice {
     return Math.max(Split.OTHERS, variant);
   }
 
-  private static int draw(PolicyCall state, Split split, Registration all, Predicate<Callee> test) {
-    int variant = split.draw(state.seed, each -> any(all.variant(split, each), test));
-    return variant != Split.OTHERS || any(all.variant(split, variant), test) ? variant : -1;
+  private int draw(
+      PolicyCall state, Split split, @Nullable Registration all, Predicate<Callee> test) {
+    int variant =
+        split.draw(
+            state.seed,
+            each -> {
+              Registration callees = callees(all, split, each);
+              return callees == null ? lookup.hasConnector(state) : any(callees, test);
+            });
+    return variant != Split.OTHERS || any(callees(all, split, variant), test) ? variant : -1;
   }
 
   /** Returns one of the candidates that is not closed, or null. */

@@ -2,6 +2,7 @@ package io.starling.router.dealer;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
+import io.starling.router.meta.MetaProcedures;
 import io.starling.router.policy.CallPolicies;
 import io.starling.router.policy.CallPolicies.Active;
 import io.starling.router.policy.CallPolicy;
@@ -37,17 +38,24 @@ final class PolicyLookup {
   private final Procedures procedures;
   private final CallPolicies policies;
   private final Descriptions written;
+  private final MetaProcedures meta;
   private @Nullable Active described;
   private @Nullable Active retried;
   private long calls;
 
   PolicyLookup(
-      Loop loop, Rules rules, Procedures procedures, CallPolicies policies, Descriptions written) {
+      Loop loop,
+      Rules rules,
+      Procedures procedures,
+      CallPolicies policies,
+      Descriptions written,
+      MetaProcedures meta) {
     this.loop = loop;
     this.rules = rules;
     this.procedures = procedures;
     this.policies = policies;
     this.written = written;
+    this.meta = meta;
   }
 
   private static CallPolicy plain(@Nullable Boolean idempotent) {
@@ -176,6 +184,29 @@ final class PolicyLookup {
             case SESSION -> caller.id();
           };
     }
+  }
+
+  /** Returns whether a connector takes the calls of the variants that have no callee. */
+  boolean hasConnector(PolicyCall state) {
+    return meta.hasConnector(state.call.procedure);
+  }
+
+  /** Returns whether the call's split gives a connector a weight above 0. */
+  boolean connectorHasShare(PolicyCall state) {
+    Split split = state.policy.split();
+    if (split == null) {
+      return false;
+    }
+    Registration all = procedures.match(state.call.procedure);
+    return split.draw(state.seed, each -> all == null || all.variant(split, each) == null)
+            != Split.OTHERS
+        && hasConnector(state);
+  }
+
+  /** Returns whether a split divides the calls of a procedure. */
+  boolean isSplit(Uri procedure) {
+    Active active = policies.match(rules.settings().uri(), procedure);
+    return active != null && active.policy().split() != null;
   }
 
   /** Returns whether a call may run twice. A policy overrules the call and the description. */

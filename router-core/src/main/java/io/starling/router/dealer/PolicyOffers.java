@@ -13,6 +13,7 @@ import io.starling.router.port.Rejection;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Errors;
 import io.starling.router.realm.Rules;
+import io.starling.wamp.message.Call;
 import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
@@ -72,8 +73,8 @@ final class PolicyOffers extends Timer {
     this.procedures = procedures;
     this.calls = calls;
     this.lookup = lookup;
-    this.choice = new PolicyChoice(loop);
-    this.outcomes = new PolicyOutcomes(loop, procedures);
+    this.choice = new PolicyChoice(loop, lookup);
+    this.outcomes = new PolicyOutcomes(loop, procedures, lookup);
     this.gates = new Gates(ask, this::advanceOnce);
     this.waiting =
         new WaitingCalls(loop, rules.settings().uri(), procedures.waitingBytes, gates::forget);
@@ -99,6 +100,10 @@ final class PolicyOffers extends Timer {
   private void submit(PolicyCall state, Payload payload) {
     while (true) {
       Registration candidates = candidates(state);
+      if (candidates == null && choice.isForConnector(state)) {
+        passToConnector(state, payload);
+        return;
+      }
       boolean isNext = !state.mayWait() || waiting.queueFor(state) == null;
       Callee callee =
           candidates != null && isNext ? choice.choose(state, candidates, gates::isClosed) : null;
@@ -114,6 +119,15 @@ final class PolicyOffers extends Timer {
 
   private @Nullable Registration candidates(PolicyCall state) {
     return choice.candidates(state, procedures.match(state.call.procedure));
+  }
+
+  /** The call leaves its policy, because a connector has its own limits, retries and counts. */
+  private void passToConnector(PolicyCall state, Payload payload) {
+    PendingCall call = state.call;
+    callEnded(state);
+    call.extras().policy = null;
+    calls.timeouts().resume(call);
+    calls.answerItself(call, new Call(call.request, call.options, call.procedure, payload));
   }
 
   /** Returns false if the callee has refused the call at once. */
@@ -166,11 +180,12 @@ final class PolicyOffers extends Timer {
   /**
    * Offers a call again after its callee was lost or unavailable.
    *
-   * @param hasAlternative whether there is a callee that has not had the call
+   * @param hasOtherCallee whether there is a callee that has not had the call
    * @return false if the call may not move; it is then left without an answer
    */
   boolean retry(
-      PolicyCall state, Callee callee, Payload payload, Cause cause, boolean hasAlternative) {
+      PolicyCall state, Callee callee, Payload payload, Cause cause, boolean hasOtherCallee) {
+    boolean hasAlternative = hasOtherCallee || lookup.connectorHasShare(state);
     if (!(hasAlternative || state.mayWait()) || state.isWithdrawn || !isAllowed(state)) {
       return false;
     }
@@ -357,6 +372,14 @@ final class PolicyOffers extends Timer {
     }
     PolicyCall state = queue.next();
     Registration candidates = candidates(state);
+    if (candidates == null && choice.isForConnector(state)) {
+      if (isAllowed(state)) {
+        passToConnector(state, waiting.remove(state));
+      } else {
+        failForbidden(state);
+      }
+      return true;
+    }
     if (!state.variant.equals(queue.key.variant())) {
       waiting.move(state);
       triedVersion = NEVER; // Its queue may be new, and unknown to the gates.

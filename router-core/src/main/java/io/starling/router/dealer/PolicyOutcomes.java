@@ -17,8 +17,10 @@ final class PolicyOutcomes {
 
   private final Loop loop;
   private final Procedures procedures;
+  private final PolicyLookup lookup;
 
-  PolicyOutcomes(Loop loop, Procedures procedures) {
+  PolicyOutcomes(Loop loop, Procedures procedures, PolicyLookup lookup) {
+    this.lookup = lookup;
     this.loop = loop;
     this.procedures = procedures;
   }
@@ -81,9 +83,12 @@ final class PolicyOutcomes {
     long now = loop.now();
     boolean hasHealthyPeer =
         PolicyChoice.any(
-            procedures.find(callee.options, callee.uri),
-            peer ->
-                peer != callee && PolicyChoice.isConnected(peer) && peer.health(now).isHealthy());
+                procedures.find(callee.options, callee.uri),
+                peer ->
+                    peer != callee
+                        && PolicyChoice.isConnected(peer)
+                        && peer.health(now).isHealthy())
+            || lookup.connectorHasShare(state);
     long nanos = callee.health(now).failed(rule, state.isProbe, hasHealthyPeer, now);
     if (nanos > 0) {
       state.counts.addEjection(callee.session(), now, now + nanos, isRegistered(callee));

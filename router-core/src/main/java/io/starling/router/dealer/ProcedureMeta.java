@@ -52,6 +52,7 @@ final class ProcedureMeta {
   private final Rules rules;
   private final Procedures procedures;
   private final Descriptions written;
+  private final PolicyLookup policies;
 
   /** What callers are told of a procedure, if they may call it. */
   private record Entry(Uri uri, Map<String, Object> told) {}
@@ -68,10 +69,11 @@ final class ProcedureMeta {
    */
   private WeakReference<Listed> lastListed = new WeakReference<>(null);
 
-  ProcedureMeta(Rules rules, Procedures procedures, Descriptions written) {
+  ProcedureMeta(Rules rules, Procedures procedures, Descriptions written, PolicyLookup policies) {
     this.rules = rules;
     this.procedures = procedures;
     this.written = written;
+    this.policies = policies;
   }
 
   void addTo(MetaProcedures meta) {
@@ -108,7 +110,7 @@ final class ProcedureMeta {
     Uri realm = rules.settings().uri();
     Seen present =
         new Seen(
-            procedures.version() + services.version(),
+            procedures.version() + services.version() + policies.version(),
             rules.rightsVersion(),
             written.of(realm),
             written.topics(realm));
@@ -168,7 +170,7 @@ final class ProcedureMeta {
     return found;
   }
 
-  /** Returns the described services that no client's registration overrides. */
+  /** Returns the described services that no client's registration overrides entirely. */
   private Map<String, Entry> served() {
     Uri realm = rules.settings().uri();
     Map<String, Entry> served = new LinkedHashMap<>();
@@ -176,7 +178,7 @@ final class ProcedureMeta {
         realm,
         (uri, own) -> {
           Registration registration = procedures.match(uri);
-          if (registration == null || registration.isLastResort) {
+          if (registration == null || registration.isLastResort || policies.isSplit(uri)) {
             Map<String, Object> description = written.of(realm).getOrDefault(uri, own);
             served.put(uri.text(), new Entry(uri, told(uri, MatchPolicy.EXACT, description)));
           }

@@ -196,6 +196,12 @@ public final class MetaProcedures {
     return service != null && service.isInternal();
   }
 
+  /** Returns whether a {@linkplain Service#isConnector connector} serves a procedure. */
+  public boolean hasConnector(Uri uri) {
+    Service service = services.find(realm, uri);
+    return service != null && service.isConnector();
+  }
+
   /** Has a call handled; without effect when there is no such procedure. */
   @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
   public void handle(Peer caller, Call request, MetaCall.Answers answers) {

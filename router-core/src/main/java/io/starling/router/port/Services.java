@@ -103,6 +103,14 @@ public interface Services {
     }
 
     /**
+     * Returns whether the procedure is a running connector's. Under a call policy's split, it gets
+     * the calls of each label value that has no callee.
+     */
+    default boolean isConnector() {
+      return false;
+    }
+
+    /**
      * Opens the memory for a call's values, which counts towards the share of the caller's realm.
      */
     default ValueMemory.Share openMemory(ValueMemory values, Uri realm) {

@@ -16,6 +16,7 @@ import io.starling.router.port.Principal;
 import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RemoteRoutes;
+import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.CallOptions;
@@ -139,15 +140,18 @@ final class PolicyRig implements AutoCloseable {
   final List<Attempt> attempts = new ArrayList<>();
   long millis;
 
+  /** The calls that the connector has answered; null while the procedure has no connector. */
+  @Nullable List<Attempt> byConnector;
+
   private final List<CallPolicies> policies =
       new ArrayList<>(Stream.generate(CallPolicies::new).limit(NODES).toList());
   private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::millis));
 
   PolicyRig(long seed) {
-    cluster = SimulatedCluster.of(policies.stream().map(PolicyRig::node).toList(), seed);
+    cluster = SimulatedCluster.of(policies.stream().map(this::node).toList(), seed);
   }
 
-  private static SimulatedRouter.Settings node(CallPolicies policies) {
+  private SimulatedRouter.Settings node(CallPolicies policies) {
     Ports open = Ports.open(RealmDirectory.of(List.of(RealmSettings.lenient(REALM))));
     return new SimulatedRouter.Settings(
         2,
@@ -157,13 +161,32 @@ final class PolicyRig implements AutoCloseable {
             open.realms(),
             PolicyRig::logIn,
             Authorizer.ALLOW_ALL,
-            Services.NONE,
+            this::connector,
             RemoteRoutes.NONE,
             Outlet.NONE,
             Descriptions.NONE,
             open.values(),
             open.tracer(),
             policies));
+  }
+
+  private Services.@Nullable Service connector(Uri realm, Uri procedure) {
+    List<Attempt> served = byConnector;
+    if (served == null || !procedure.equals(PROCEDURE)) {
+      return null;
+    }
+    return new Services.Service() {
+      @Override
+      public void handle(ServiceCall call) {
+        served.add(attempts.get(((Number) call.args().getFirst()).intValue()));
+        call.result(List.of(), Map.of());
+      }
+
+      @Override
+      public boolean isConnector() {
+        return true;
+      }
+    };
   }
 
   /** A user {@code NAME-X} is in the group {@code X}, and has the label {@code version: X}. */

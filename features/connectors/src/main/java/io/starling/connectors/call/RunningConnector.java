@@ -129,6 +129,11 @@ public final class RunningConnector implements AutoCloseable {
       public boolean isInternal() {
         return procedure.isWebhook();
       }
+
+      @Override
+      public boolean isConnector() {
+        return !procedure.isWebhook() && !document.isPaused();
+      }
     };
   }
 
