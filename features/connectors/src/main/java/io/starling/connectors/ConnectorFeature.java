@@ -47,8 +47,8 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
     this.table =
         new ConnectorTable(
             node.realms().losses(), node.credentials().loginSecret(), node.messaging());
-    this.reports = new ConnectorReports(table, node.features());
-    this.statusReport = node.reports().add("connector.status", _ -> reports.local());
+    this.reports = new ConnectorReports(table, node.features(), node.cluster().nodeName());
+    this.statusReport = node.reports().add("connector.status", _ -> localRows());
     this.edits = new ConnectorEdits(settings, node.realms(), node.features());
     this.store = new DocumentStore<>(new ConnectorKind(), node.realms().documents(), this);
     this.webhooks = new WebhookProcedures(node.reports(), table, edits);
@@ -107,6 +107,10 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
                     .at("POST /realms/{realm}/connectors/{name}/revealed_keys")));
     all.addAll(webhooks.all());
     return all;
+  }
+
+  private Object localRows() {
+    return reports.local(store.problems());
   }
 
   private Object clusterStatus(AdminCall call) {

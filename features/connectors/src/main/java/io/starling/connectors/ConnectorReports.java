@@ -6,6 +6,7 @@ import io.starling.kit.Feature.Measure;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.OtherFeatures;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.report.Evidence;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
@@ -56,8 +57,10 @@ final class ConnectorReports {
 
   private final ConnectorTable table;
   private final OtherFeatures features;
+  private final String node;
 
-  ConnectorReports(ConnectorTable table, OtherFeatures features) {
+  ConnectorReports(ConnectorTable table, OtherFeatures features, String node) {
+    this.node = node;
     this.table = table;
     this.features = features;
   }
@@ -115,9 +118,22 @@ final class ConnectorReports {
     return subject.realm() + "/" + subject.name();
   }
 
-  /** Returns this node's rows, by {@link #key}. */
-  Object local() {
+  /**
+   * Returns this node's rows, by {@link #key}.
+   *
+   * @param problems the store's problems, which say why a connector does not run here
+   */
+  Object local(Map<DocumentId, String> problems) {
     Map<String, Object> rows = new HashMap<>();
+    problems.forEach(
+        (id, problem) ->
+            rows.put(
+                key(new Subject(id.realm(), "connector", id.id())),
+                Map.of(
+                    "state",
+                    Status.State.BLOCKED.label(),
+                    "last_error",
+                    "on node " + node + ", " + problem)));
     table.all().forEach(connector -> rows.put(key(connector.subject()), row(connector)));
     return rows;
   }
