@@ -45,7 +45,9 @@ record OperationBinding(Procedure procedure, ConnectorSecrets secrets) implement
             "authid",
             call.principal().authid(),
             "authrole",
-            call.principal().authrole());
+            call.principal().authrole(),
+            "realm",
+            call.realm().text());
     return procedure.request().fill(new Context(Map.of("call", facts), memory));
   }
 

@@ -47,7 +47,8 @@ final class ProcedureReader {
 
   private static final List<String> RESERVED =
       List.of("wamp", "starling", "bondy", "com.bondy", "com.leapsight.bondy");
-  private static final List<String> OF_CALL = List.of("args", "kwargs", "authid", "authrole");
+  private static final List<String> OF_CALL =
+      List.of("args", "kwargs", "authid", "authrole", "realm");
   private static final List<String> OF_RESPONSE = List.of("status", "headers", "body");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}/]+)}");
   private static final Pattern LITERAL =
