@@ -4,6 +4,7 @@ import io.starling.documents.expression.Compiler;
 import io.starling.gateway.endpoint.SignatureCheck;
 import io.starling.gateway.specification.ApiKeys;
 import io.starling.gateway.specification.KeptApi;
+import io.starling.gateway.specification.RealmPlaceholder;
 import io.starling.gateway.specification.Specification;
 import io.starling.gateway.specification.SpecificationReader;
 import io.starling.gateway.specification.SpecificationReader.Surroundings;
@@ -59,6 +60,11 @@ final class ApiKind implements DocumentKind<Specification> {
   @Override
   public Class<ApiKeys> declaration() {
     return ApiKeys.class;
+  }
+
+  @Override
+  public Map<?, ?> inRealm(Map<?, ?> document, @Nullable Uri home) {
+    return RealmPlaceholder.filled(document, home);
   }
 
   @Override

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 public record ApiKeys(
     @Key(unset = "`name`", doc = "Unique in the realm.") @Nullable String id,
     @Key(unset = "`realm_uri`", doc = "A name for people.") @Nullable String name,
-    @Key(doc = "The realm whose procedures the API calls.") String realmUri,
+    @Key(
+            unset = "the realm that it is defined in",
+            doc = "The realm whose procedures the API calls.")
+        @Nullable String realmUri,
     @Key(fallback = "_", doc = "The host name, or `_` for all.") String host,
     @Key(unset = "none", doc = "`bondy` uses Bondy's status codes.") @Nullable String compatibility,
     @Key(inline = true) Definitions definitions,

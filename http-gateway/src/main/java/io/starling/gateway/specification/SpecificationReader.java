@@ -142,7 +142,11 @@ public final class SpecificationReader {
     return id;
   }
 
-  private Uri realm(String name, Location at) {
+  private Uri realm(@Nullable String name, Location at) {
+    if (name == null) {
+      at.error("realm_uri", "missing; name the realm, or list the API in the realm's 'apis'");
+      return realm;
+    }
     Uri found = surroundings.realm(Uri.of(name));
     at.require(found != null || !at.has("realm_uri"), "realm_uri", "there is no realm " + name);
     return requireNonNullElse(found, Uri.of(name));

@@ -61,7 +61,7 @@ public record RealmCheck(List<ConfigProblem> errors, List<ConfigProblem> warning
       if (realm.containsKey(kind.section())) {
         Uri uri = Uri.of(String.valueOf(realm.get("uri")));
         int index = 0;
-        for (T content : checks.get(i).parse(kind, realm.get(kind.section()))) {
+        for (T content : checks.get(i).parse(kind, uri, realm.get(kind.section()))) {
           var document = new Document<>(kind.realm(content, uri), kind.id(content), content, false);
           all.put(DocumentId.of(document), new Listed<>(document, checks.get(i), index++));
         }
@@ -77,12 +77,12 @@ public record RealmCheck(List<ConfigProblem> errors, List<ConfigProblem> warning
   }
 
   /** Returns nothing if there are errors. */
-  private <T> List<T> parse(DocumentKind<T> kind, @Nullable Object documents) {
+  private <T> List<T> parse(DocumentKind<T> kind, Uri realm, @Nullable Object documents) {
     if (!(documents instanceof List<?> list)) {
       errors.add(new ConfigProblem(null, kind.section(), "expected a list"));
     } else if (!list.isEmpty()) {
       try {
-        ParsedDocuments<T> parsed = ParsedDocuments.offline(kind, list);
+        ParsedDocuments<T> parsed = ParsedDocuments.offline(kind, list, realm);
         parsed.warningProblems().forEach(it -> warnings.add(in(kind, it)));
         return parsed.contents();
       } catch (InvalidDocumentException e) {

@@ -357,6 +357,7 @@ public final class DocumentEditor<T> {
     return ParsedDocuments.of(
         kind,
         input,
+        request.realm().equals(context.masterRealm()) ? null : request.realm(),
         reading,
         id -> {
           List<Document<T>> stored = named(id, request);

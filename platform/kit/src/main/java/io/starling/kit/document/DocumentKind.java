@@ -130,6 +130,15 @@ public interface DocumentKind<T> {
     return Set.of();
   }
 
+  /**
+   * Returns a document that is about to be loaded, with the values that follow from its realm.
+   *
+   * @param home the realm that it is defined in or loaded by; null if it could be for any realm
+   */
+  default Map<?, ?> inRealm(Map<?, ?> document, @Nullable Uri home) {
+    return document;
+  }
+
   /** Returns the realm of a document, for {@link Scope#REALM_IN_DOCUMENT}. */
   default Uri realm(T content, Uri addressed) {
     return addressed;

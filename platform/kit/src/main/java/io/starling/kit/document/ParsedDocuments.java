@@ -5,6 +5,7 @@ import io.starling.documents.InvalidDocumentException;
 import io.starling.documents.Problem;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.settings.Key;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -42,7 +43,12 @@ public record ParsedDocuments<T>(
 
   /** Parses documents without a node; see {@link #of}. */
   public static <T> ParsedDocuments<T> offline(DocumentKind<T> kind, Object input) {
-    return of(kind, input, Reading.offline(), _ -> null);
+    return of(kind, input, null, Reading.offline(), _ -> null);
+  }
+
+  /** Parses the documents in a realm's definition, without a node. */
+  public static <T> ParsedDocuments<T> offline(DocumentKind<T> kind, Object input, Uri realm) {
+    return of(kind, input, realm, Reading.offline(), _ -> null);
   }
 
   /** Returns the warnings, one line each. */
@@ -59,12 +65,14 @@ public record ParsedDocuments<T>(
    * Parses one document or a list of them.
    *
    * @param input parsed values, or source text
+   * @param home see {@link DocumentKind#inRealm}
    * @param stored returns the stored document with an id, whose secrets replace hidden ones
    * @throws IllegalArgumentException with all errors
    */
   public static <T> ParsedDocuments<T> of(
       DocumentKind<T> kind,
       @Nullable Object input,
+      @Nullable Uri home,
       Reading reading,
       Function<String, @Nullable T> stored) {
     String text = input instanceof String written ? written : "";
@@ -75,7 +83,7 @@ public record ParsedDocuments<T>(
     for (int i = 0; i < values.size(); i++) {
       RealmWorkers.checkTime();
       Reading one = reading.below(value instanceof List ? "/" + i : "");
-      Item<T> item = item(kind, values.get(i), one, stored);
+      Item<T> item = item(kind, values.get(i), home, one, stored);
       if (item != null) {
         items.add(item);
         String id = kind.id(item.content());
@@ -105,12 +113,13 @@ public record ParsedDocuments<T>(
   private static <T> @Nullable Item<T> item(
       DocumentKind<T> kind,
       @Nullable Object value,
+      @Nullable Uri home,
       Reading reading,
       Function<String, @Nullable T> stored) {
     Boolean paused = null;
     Object document = value;
     if (value instanceof Map<?, ?> map) {
-      Map<?, ?> own = new LinkedHashMap<>(map);
+      Map<?, ?> own = new LinkedHashMap<>(kind.inRealm(map, home));
       own.keySet().removeAll(kind.statusKeys());
       if (kind.isPausable()) {
         paused =

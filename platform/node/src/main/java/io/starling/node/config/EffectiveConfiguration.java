@@ -10,6 +10,7 @@ import io.starling.settings.Origin;
 import io.starling.settings.Secret;
 import io.starling.settings.binding.Bound;
 import io.starling.transport.ProxySettings.Header;
+import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ public final class EffectiveConfiguration {
         for (int j = 0; j < documents.size(); j++) {
           String key = "realms[" + i + "]." + kind.section() + "[" + j + "]";
           try {
-            ParsedDocuments.offline(kind, documents.get(j))
+            ParsedDocuments.offline(kind, documents.get(j), Uri.of(realms.get(i).uri()))
                 .warnings()
                 .forEach(warning -> doubts.add(new ConfigProblem(origin(key), key, warning)));
           } catch (IllegalArgumentException e) {
