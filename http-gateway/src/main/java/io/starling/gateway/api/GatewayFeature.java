@@ -85,10 +85,7 @@ public final class GatewayFeature implements Feature {
                 node.messaging().outbound().allowing(() -> current.get().forward().allow()),
                 node.endpoints()::description,
                 node.realms().documents(),
-                realm ->
-                    realm.equals(node.realms().masterRealm())
-                        ? node.credentials().namedSecrets()
-                        : node.credentials().namedSecrets().usableBy(realm),
+                node.realms().documents()::secretsOf,
                 tokens,
                 door,
                 settings.bodySize().toIntBytes(),

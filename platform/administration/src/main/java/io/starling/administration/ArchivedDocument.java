@@ -45,7 +45,8 @@ record ArchivedDocument(RealmSection section, Key key, String value) {
 
   private RealmSection.Difference compare(ApplyPreview preview, AdminCall call) {
     Uri realm = Uri.of(key.realm());
-    return preview.compare(section, call, realm, List.of(section.read(realm, key.id(), value)));
+    return preview.compare(
+        section, call, realm, List.of(section.read(preview, realm, key.id(), value)));
   }
 
   private String name() {

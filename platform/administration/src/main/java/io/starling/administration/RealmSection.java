@@ -50,7 +50,8 @@ public interface RealmSection {
   /**
    * Converts an entry of a backup into a document for a {@link Comparison}.
    *
+   * @param preview has the restored realm, which decides what secrets the document can use
    * @throws IllegalArgumentException if this node cannot read it
    */
-  Map<String, @Nullable Object> read(Uri realm, String id, String value);
+  Map<String, @Nullable Object> read(ApplyPreview preview, Uri realm, String id, String value);
 }

@@ -1,5 +1,6 @@
 package io.starling.kit.document;
 
+import io.starling.administration.ApplyPreview;
 import io.starling.documents.Findings;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.security.directory.Realm;
@@ -7,6 +8,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param store replicates the documents to all nodes
  * @param hasRealm whether a realm exists
+ * @param realms gives the realms' prototypes
  * @param data the node's data folder; null if crashes while loading need not be recorded
  * @param whenJoined runs a step at once, or when an empty node has joined its cluster
  */
@@ -23,7 +26,7 @@ public record DocumentContext(
     SecretStore store,
     Uri masterRealm,
     Predicate<Uri> hasRealm,
-    Predicate<Uri> isPrototype,
+    SecurityDirectory realms,
     NamedSecrets secrets,
     @Nullable Path data,
     Executor whenJoined) {
@@ -31,7 +34,7 @@ public record DocumentContext(
   /** Creates a context without prototypes or a data folder. */
   public DocumentContext(
       SecretStore store, Uri masterRealm, Predicate<Uri> hasRealm, NamedSecrets secrets) {
-    this(store, masterRealm, hasRealm, _ -> false, secrets, null, Runnable::run);
+    this(store, masterRealm, hasRealm, new SecurityDirectory(), secrets, null, Runnable::run);
   }
 
   /** Returns the context of a directory's realms. */
@@ -46,10 +49,7 @@ public record DocumentContext(
         store,
         masterRealm,
         uri -> directory.realm(uri) != null,
-        uri -> {
-          Realm realm = directory.realm(uri);
-          return realm != null && realm.definition().prototype();
-        },
+        directory,
         secrets,
         data,
         whenJoined);
@@ -67,8 +67,24 @@ public record DocumentContext(
         memoryMax);
   }
 
-  /** Returns the secrets that a realm's documents can use. */
-  NamedSecrets secretsOf(Uri realm) {
-    return realm.equals(masterRealm) ? secrets : secrets.usableBy(realm);
+  /** Returns this context with the prototypes that realms have in a preview. */
+  DocumentContext in(ApplyPreview preview) {
+    return new DocumentContext(
+        store, masterRealm, hasRealm, preview.directory(), secrets, data, whenJoined);
+  }
+
+  boolean isPrototype(Uri uri) {
+    Realm realm = realms.realm(uri);
+    return realm != null && realm.definition().prototype();
+  }
+
+  /** Returns the secrets that a realm's documents can use: its own, and its prototype's. */
+  public NamedSecrets secretsOf(Uri uri) {
+    if (uri.equals(masterRealm)) {
+      return secrets;
+    }
+    Realm realm = realms.realm(uri);
+    Uri prototype = realm == null ? null : realm.definition().prototypeUri();
+    return secrets.usableBy(prototype == null ? List.of(uri) : List.of(uri, prototype));
   }
 }

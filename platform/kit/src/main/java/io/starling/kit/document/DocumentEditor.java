@@ -375,7 +375,7 @@ public final class DocumentEditor<T> {
     handler.prepareAll(edits);
     for (Edit<T> edit : edits) {
       Uri realm = edit.document().realm();
-      if (context.isPrototype().test(realm)) {
+      if (context.isPrototype(realm)) {
         edit.warn(RealmDefinition.notInherited(realm.text(), kind.section()));
       }
     }
@@ -437,7 +437,7 @@ public final class DocumentEditor<T> {
         continue;
       }
       if (context.secrets().version() != secrets) {
-        store.secretsChanged(_ -> true); // The plan was parsed with the old values.
+        store.secretsChanged(_ -> true, _ -> true); // The plan was parsed with the old values.
       }
       for (Edit<T> edit : plan.edits()) {
         store.report(DocumentId.of(edit.document()), null);

@@ -89,8 +89,9 @@ final class DocumentSection<T> implements RealmSection {
   }
 
   @Override
-  public Map<String, @Nullable Object> read(Uri realm, String id, String value) {
-    return export(kind.decode(id, value, context.stored(realm, Long.MAX_VALUE)), true);
+  public Map<String, @Nullable Object> read(
+      ApplyPreview preview, Uri realm, String id, String value) {
+    return export(kind.decode(id, value, context.in(preview).stored(realm, Long.MAX_VALUE)), true);
   }
 
   @Override
@@ -107,7 +108,9 @@ final class DocumentSection<T> implements RealmSection {
     }
     Request request = new Request(call, realm, false, call.flagKeyword("force"));
     DocumentContext seen =
-        kind.scope() == DocumentKind.Scope.CLUSTER ? acceptingLaterRealms(call, preview) : context;
+        kind.scope() == DocumentKind.Scope.CLUSTER
+            ? acceptingLaterRealms(call, preview)
+            : context.in(preview);
     DocumentEditor<T> planner = new DocumentEditor<>(store, basis, seen, handler);
     Set<DocumentId> unlisted = new LinkedHashSet<>();
     basis.in(realm).forEach(document -> unlisted.add(DocumentId.of(document)));
@@ -232,7 +235,7 @@ final class DocumentSection<T> implements RealmSection {
           }
           return true;
         },
-        context.isPrototype(),
+        context.realms(),
         context.secrets(),
         null,
         context.whenJoined());

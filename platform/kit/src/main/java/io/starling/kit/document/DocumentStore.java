@@ -315,15 +315,19 @@ public final class DocumentStore<T> {
   }
 
   /**
-   * Parses the documents again that use some named secrets, and retries the disabled ones. A
-   * document stops if its secret was withdrawn. If it merely cannot use the new value, such as a
-   * certificate whose key has not arrived yet, it runs on with the old one.
+   * Parses the documents of some realms again that use some named secrets, and retries the disabled
+   * ones. A document stops if its secret was withdrawn. If it merely cannot use the new value, such
+   * as a certificate whose key has not arrived yet, it runs on with the old one.
    */
-  public synchronized void secretsChanged(Predicate<String> isChanged) {
+  public synchronized void secretsChanged(Predicate<Uri> realms, Predicate<String> isChanged) {
     List<DocumentId> keys = new ArrayList<>(disabled.keySet());
+    keys.removeIf(key -> !realms.test(key.realm()));
     documents.forEach(
         (key, document) -> {
-          Set<String> names = Reading.secretNames(kind.write(document.content()));
+          Set<String> names =
+              realms.test(key.realm())
+                  ? Reading.secretNames(kind.write(document.content()))
+                  : Set.of();
           if (names.stream().anyMatch(isChanged)) {
             String objection =
                 names.stream().allMatch(context.secretsOf(key.realm())::has)

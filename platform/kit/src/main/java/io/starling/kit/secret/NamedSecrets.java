@@ -5,6 +5,7 @@ import io.starling.settings.Secret;
 import io.starling.settings.Suggestion;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -119,12 +121,12 @@ public final class NamedSecrets {
         .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().value()));
   }
 
-  /** Returns the secrets that a realm can use now. */
-  public NamedSecrets usableBy(Uri realm) {
+  /** Returns the secrets that list any of some realms now. */
+  public NamedSecrets usableBy(List<Uri> realms) {
+    Predicate<Defined> isUsable = secret -> !Collections.disjoint(secret.realms(), realms);
     Map<String, Defined> usable = new HashMap<>(byName);
-    usable.values().removeIf(secret -> !secret.realms().contains(realm));
-    return new NamedSecrets(
-        usable, withdrawn.stream().filter(it -> it.realms().contains(realm)).toList());
+    usable.values().removeIf(isUsable.negate());
+    return new NamedSecrets(usable, withdrawn.stream().filter(isUsable).toList());
   }
 
   /**

@@ -22,8 +22,8 @@ public record SecretSettings(
     @Key(
             fallback = "[]",
             doc =
-                "Realms whose documents can use the secret. Documents of the master realm, such as"
-                    + " bridges, can use every secret.")
+                "Realms whose documents can use the secret. A prototype stands for all realms that"
+                    + " inherit from it. The master realm can use every secret.")
         List<Uri> realms) {
 
   /** Requires exactly one source. */

@@ -113,7 +113,13 @@ class DisabledDocumentTest {
                         : method.invoke(entries, args));
     var context =
         new DocumentContext(
-            limited, SHOP, _ -> true, _ -> false, NamedSecrets.NONE, data, Runnable::run);
+            limited,
+            SHOP,
+            _ -> true,
+            new SecurityDirectory(),
+            NamedSecrets.NONE,
+            data,
+            Runnable::run);
     var store = new DocumentStore<>(new NoteKind(), context, _ -> {});
     store.open();
     return store;

@@ -86,6 +86,7 @@ public record FeatureStage(
     AdminProcedures procedures = administration.procedures();
     procedures.with(all.procedures());
     documents.addTo(administration);
+    documents.followPrototypes(administration.directory());
     procedures.explain(all.explainer());
     procedures.consult(
         all::historyReaders, () -> LossReports.durable(losses), () -> LossReports.skipped(losses));

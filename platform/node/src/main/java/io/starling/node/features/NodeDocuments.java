@@ -12,13 +12,17 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.RealmEntry;
 import io.starling.node.storage.Administration;
+import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -37,6 +41,9 @@ public final class NodeDocuments {
       """;
 
   private final List<DocumentStore<?>> stores;
+
+  /** The prototype of each realm that has one. */
+  private final Map<Uri, Uri> prototypes = new ConcurrentHashMap<>();
 
   /** Why declared documents were refused, by their key in the configuration. */
   private volatile Map<String, String> refused = Map.of();
@@ -117,8 +124,30 @@ public final class NodeDocuments {
   /** Gives the documents the new values of some named secrets. */
   public void secretsChanged(Set<String> names) {
     if (!names.isEmpty()) {
-      stores.forEach(store -> store.secretsChanged(names::contains));
+      stores.forEach(store -> store.secretsChanged(_ -> true, names::contains));
     }
+  }
+
+  /**
+   * Gives a realm's documents the secrets of its prototype whenever that changes. Replication can
+   * deliver a document before the definition that names the prototype.
+   */
+  void followPrototypes(SecurityDirectory directory) {
+    directory.onChange(
+        change -> {
+          if (notePrototype(directory, change.realm())) {
+            stores.forEach(store -> store.secretsChanged(change.realm()::equals, _ -> true));
+          }
+        });
+    directory.realms().forEach(realm -> notePrototype(directory, realm.uri()));
+  }
+
+  /** Returns whether a realm exists, and has another prototype than before. */
+  private boolean notePrototype(SecurityDirectory directory, Uri uri) {
+    Realm realm = directory.realm(uri);
+    Uri now = realm == null ? null : realm.definition().prototypeUri();
+    Uri before = now == null ? prototypes.remove(uri) : prototypes.put(uri, now);
+    return realm != null && !Objects.equals(before, now);
   }
 
   /** Returns why documents still run with earlier values of their secrets. */
