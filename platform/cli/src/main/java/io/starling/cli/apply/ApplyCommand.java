@@ -77,6 +77,13 @@ public class ApplyCommand implements Callable<Integer> {
       description = "Applies the file even if that discards data, or groups of kept users.")
   private boolean force;
 
+  @Option(
+      names = "--realm",
+      paramLabel = "URI",
+      description =
+          "Replaces the uri of the file's only realm, so that one file serves all tenants.")
+  private @Nullable String realmUri;
+
   @Option(names = "--yes", description = ChangeList.YES)
   private boolean yes;
 
@@ -109,6 +116,13 @@ public class ApplyCommand implements Callable<Integer> {
   }
 
   private void send(RealmFile realms, String procedure, Consumer<List<?>> rows) throws IOException {
+    if (realmUri != null && realms.realms().size() != 1) {
+      throw new CommandFailure(
+          "starling: --realm needs a file with one realm, but "
+              + file
+              + " has "
+              + realms.realms().size());
+    }
     try (AdminOptions.Session session = admin.session()) {
       session.logs();
       RealmOrder order = new RealmOrder(realms, () -> prototypes(session));
@@ -204,6 +218,9 @@ public class ApplyCommand implements Callable<Integer> {
     private void send(Map<String, @Nullable Object> part, RealmFile.@Nullable Realm last) {
       if (last != null) {
         allowForwardReferences(part, last);
+        if (realmUri != null) {
+          part.put("uri", realmUri);
+        }
       }
       for (Object value : part.values()) {
         objects += value instanceof List<?> some ? some.size() : 0;
