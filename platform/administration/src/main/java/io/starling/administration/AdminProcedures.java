@@ -40,6 +40,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -81,6 +82,10 @@ public final class AdminProcedures implements Services {
   private final Uri masterRealm;
   private final Executor executor;
   private final RealmSections sections;
+  private volatile UnaryOperator<String> secrets =
+      name -> {
+        throw new IllegalArgumentException("this node has no secret '" + name + "'");
+      };
   private final LossGuard guard;
 
   /** Reads and checks long documents; a realm that has many waits for itself. */
@@ -122,7 +127,10 @@ public final class AdminProcedures implements Services {
         List.of(
             ofRealm("ping", _ -> "pong").returns("string"),
             ofMaster("doctor", this::findings).returns("string[]").at("GET /doctor")));
-    with(new RealmProcedures(context, masterRealm, this::readersIn, sections, guard).all());
+    with(
+        new RealmProcedures(
+                context, masterRealm, this::readersIn, sections, guard, name -> secrets.apply(name))
+            .all());
     with(users.all());
     with(new OAuthProcedures(context, users).all());
     with(new GroupProcedures(context, masterRealm).all());
@@ -226,6 +234,12 @@ public final class AdminProcedures implements Services {
   /** Adds the features' documents to {@code realm.export}, {@code diff} and {@code apply}. */
   public AdminProcedures withSections(List<RealmSection> added) {
     sections.add(added);
+    return this;
+  }
+
+  /** Lets definitions of realms name secrets as passwords; see {@code SecretPasswords}. */
+  public AdminProcedures withSecrets(UnaryOperator<String> values) {
+    secrets = values;
     return this;
   }
 

@@ -17,6 +17,7 @@ import io.starling.security.document.ObjectForms;
 import io.starling.security.document.PasswordMaker;
 import io.starling.security.document.RealmDocuments;
 import io.starling.security.document.RoutingKeys;
+import io.starling.security.document.SecretPasswords;
 import io.starling.security.model.Group;
 import io.starling.security.model.PasswordRecord;
 import io.starling.security.model.RealmContent;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,13 +51,16 @@ final class RealmProcedures {
   private final Function<Uri, List<HistoryReader>> readers;
   private final RealmSections sections;
   private final LossGuard guard;
+  private final UnaryOperator<String> namedSecrets;
 
   RealmProcedures(
       AdminContext context,
       Uri masterRealm,
       Function<Uri, List<HistoryReader>> readers,
       RealmSections sections,
-      LossGuard guard) {
+      LossGuard guard,
+      UnaryOperator<String> namedSecrets) {
+    this.namedSecrets = namedSecrets;
     this.sections = sections;
     this.readers = readers;
     this.guard = guard;
@@ -239,7 +244,7 @@ final class RealmProcedures {
                     said, RealmSettings.lenient(uri).withHistories(before.histories()))),
             directory::realm,
             staying,
-            maker);
+            new SecretPasswords(maker, namedSecrets));
     if (!read.warnings().isEmpty()) {
       throw AdminException.invalid(read.warnings().getFirst().toString());
     }

@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +33,14 @@ public final class PasswordDocument {
               fallback = VERSION,
               choices = {"1.1", "1.2"})
           String version,
-      @Key(choices = {"cra", "scram"}) String protocol,
+      @Key(
+              unset = "none",
+              choices = {"cra", "scram"})
+          @Nullable String protocol,
       @Key(unset = "none") @Nullable Location params,
-      @Key(unset = "none") @Nullable Location data) {}
+      @Key(unset = "none") @Nullable Location data,
+      @Key(unset = "none", doc = "The named secret that contains the password.")
+          @Nullable String secret) {}
 
   /** More iterations would take minutes. */
   @DocumentKeys(unknown = Unknown.WARNING, ignored = "salt_length")
@@ -121,7 +127,10 @@ public final class PasswordDocument {
     return document;
   }
 
-  /** Reads a password: a text in clear, a record, or a list of records of the same password. */
+  /**
+   * Reads a password: a text in clear, a named secret, a record, or a list of records of the same
+   * password.
+   */
   static List<PasswordRecord> read(
       Location user, String key, List<AuthMethod> methods, PasswordMaker maker) {
     return switch (user.child(key).value()) {
@@ -135,6 +144,8 @@ public final class PasswordDocument {
         user.error(key, Binder.mismatch("a string", like) + "; put it in quotes");
         yield List.of();
       }
+      case Map<?, ?> map when map.size() == 1 && map.get(SECRET) instanceof String name ->
+          attempt(user, key, () -> maker.makeFromSecret(name, methods));
       case Map<?, ?> _ -> single(record(user.child(key)));
       default ->
           user.child(key).children().stream()
@@ -163,8 +174,13 @@ public final class PasswordDocument {
     DeviceSecret.warningAbout(text)
         .ifPresent(warning -> user.report(Severity.REMARK, key, warning));
     Placeholder.in(text).ifPresent(message -> user.error(key, message));
+    return attempt(user, key, () -> maker.make(text, methods));
+  }
+
+  private static List<PasswordRecord> attempt(
+      Location user, String key, Supplier<List<PasswordRecord>> making) {
     try {
-      return maker.make(text, methods);
+      return making.get();
     } catch (IllegalArgumentException e) {
       user.error(key, String.valueOf(e.getMessage()));
       return List.of();
@@ -174,10 +190,13 @@ public final class PasswordDocument {
   private static @Nullable PasswordRecord record(Location record) {
     Location params = record.child("params").orEmpty();
     Location data = record.child("data");
-    return switch (record.bind(Keys.class).protocol()) {
+    Keys keys = record.bind(Keys.class);
+    record.require(keys.secret() == null, SECRET, "must be the password's only key");
+    record.require(record.has("protocol"), "protocol", "missing; write cra or scram");
+    return switch (keys.protocol()) {
       case "cra" -> cra(params, data);
       case "scram" -> scram(params, data);
-      default -> null;
+      case null, default -> null;
     };
   }
 

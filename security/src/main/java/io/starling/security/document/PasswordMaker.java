@@ -21,6 +21,14 @@ public interface PasswordMaker {
   List<PasswordRecord> make(String password, List<AuthMethod> methods);
 
   /**
+   * Like {@link #make}, for the value of a named secret. Only {@link SecretPasswords} allows that.
+   */
+  default List<PasswordRecord> makeFromSecret(String name, List<AuthMethod> methods) {
+    throw new IllegalArgumentException(
+        "can be a named secret only in a realm's definition; use 'starling apply'");
+  }
+
+  /**
    * Returns a maker of stored forms for one user, who may have some of the same password already.
    */
   default PasswordMaker of(Uri realm, String username) {

@@ -108,8 +108,8 @@ public final class RealmDocuments {
   /** Returns everything for which a node without realms would refuse to apply the documents. */
   public static List<DocumentProblem> check(
       List<Document> documents, Consumer<DocumentProblem> remarks) {
-    RealmDocuments read =
-        read(documents, _ -> null, _ -> null, (_, _) -> List.of(), new Problems()).strict();
+    PasswordMaker none = new SecretPasswords((_, _) -> List.of(), name -> name);
+    RealmDocuments read = read(documents, _ -> null, _ -> null, none, new Problems()).strict();
     read.remarks().forEach(remarks);
     return Stream.concat(read.problems.errors().stream(), read.warnings().stream()).toList();
   }

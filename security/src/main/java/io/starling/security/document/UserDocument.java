@@ -26,7 +26,10 @@ final class UserDocument {
   @DocumentKeys(unknown = Unknown.WARNING)
   record Keys(
       @Key(min = "1", doc = "Unique in the realm.") String username,
-      @Key(unset = "none", as = PasswordDocument.Keys.class, doc = "A password, or its hashes.")
+      @Key(
+              unset = "none",
+              as = PasswordDocument.Keys.class,
+              doc = "A password, a named secret, or hashes.")
           @Nullable Object password,
       @Key(fallback = "[]", doc = "Ed25519 public keys.") List<String> authorizedKeys,
       @Key(fallback = "[]", doc = "The user's groups.") List<String> groups,

@@ -1,7 +1,9 @@
 package io.starling.administration.bootstrap;
 
 import io.starling.router.port.RealmSettings;
+import io.starling.security.document.PasswordMaker;
 import io.starling.security.document.RealmDocuments;
+import io.starling.security.document.SecretPasswords;
 import io.starling.security.durable.DurableDirectory;
 import io.starling.security.model.RealmContent;
 import io.starling.security.password.Passwords;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,10 +64,14 @@ public final class DeclaredRealms {
     return found == null ? RealmSettings.lenient(uri) : found;
   }
 
-  /** Lays what was announced over what is kept. */
-  public void lay(DurableDirectory durable, Passwords passwords) {
-    List<RealmContent> realms =
-        new ArrayList<>(RealmDocuments.read(waiting, durable.passwords(passwords)).realms());
+  /**
+   * Lays what was announced over what is kept.
+   *
+   * @param secrets see {@link SecretPasswords}
+   */
+  public void lay(DurableDirectory durable, Passwords passwords, UnaryOperator<String> secrets) {
+    PasswordMaker maker = new SecretPasswords(durable.passwords(passwords), secrets);
+    List<RealmContent> realms = new ArrayList<>(RealmDocuments.read(waiting, maker).realms());
     waiting = List.of();
     if (realms.stream().noneMatch(realm -> realm.definition().uri().equals(master))) {
       realms.addFirst(

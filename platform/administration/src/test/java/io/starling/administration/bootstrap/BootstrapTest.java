@@ -39,7 +39,7 @@ class BootstrapTest {
       throws Exception {
     try (Store store = Store.open(new SimulatedDisk(new Random(1)), StoreSettings.defaults())) {
       DurableDirectory durable = DurableDirectory.open(store, directory, RealmSettings::lenient);
-      new DeclaredRealms(MASTER).lay(durable, PASSWORDS);
+      new DeclaredRealms(MASTER).lay(durable, PASSWORDS, name -> name);
       Bootstrap bootstrap =
           new Bootstrap(
               durable,

@@ -37,7 +37,8 @@ class DeclaredRealmsTest {
       Group observers = new Group("observers", Set.of(), Map.of("team", "support"));
       durable.run(draft -> draft.putGroup(MASTER, observers));
 
-      new DeclaredRealms(MASTER).lay(durable, new Passwords(PasswordSettings.DEFAULT));
+      new DeclaredRealms(MASTER)
+          .lay(durable, new Passwords(PasswordSettings.DEFAULT), name -> name);
 
       Realm master = Objects.requireNonNull(directory.realm(MASTER));
       assertThat(master.rules().groups()).containsEntry("observers", observers);

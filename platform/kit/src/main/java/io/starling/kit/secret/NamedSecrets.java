@@ -151,6 +151,28 @@ public final class NamedSecrets {
     return secret.value();
   }
 
+  /**
+   * Returns a secret's value as a user's password.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public String password(String name) {
+    requireDefined(name, byName.keySet());
+    return get(name).reveal();
+  }
+
+  /** Throws {@link IllegalArgumentException} unless the section {@code secrets} has a name. */
+  public static void requireDefined(String name, Set<String> names) {
+    if (!names.contains(name)) {
+      throw new IllegalArgumentException(
+          "this node has no secret '"
+              + name
+              + "'; "
+              + Suggestion.of(name, names)
+                  .orElse("define secrets." + name + " in the node's configuration"));
+    }
+  }
+
   /** Returns whether a secret is defined. */
   public boolean has(String name) {
     return byName.containsKey(name);

@@ -255,7 +255,7 @@ public final class SmallNode
     enforcement.follow(tickets);
     enforcement.follow(revoked);
     this.transport = NettyTransport.start(router, routing, TransportSettings.DEFAULT);
-    declared.lay(durable, passwords);
+    declared.lay(durable, passwords, name -> namedSecrets().password(name));
     durable.run(
         draft ->
             draft.putUser(

@@ -4,6 +4,7 @@ import io.starling.cluster.ClusterNode;
 import io.starling.kit.Condition;
 import io.starling.kit.Periodic;
 import io.starling.kit.http.ClientTls;
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.SecretWarnings;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,10 +118,11 @@ final class CredentialWatch {
   /**
    * Puts the reloadable keys of a configuration into effect.
    *
-   * @param whenValid runs before anything changes, and can refuse the reload by throwing
+   * @param whenValid gets the new secrets before anything changes, and can refuse the reload by
+   *     throwing
    * @throws ConfigException if a changed key names an unusable file
    */
-  synchronized void reload(EffectiveConfiguration written, Runnable whenValid) {
+  synchronized void reload(EffectiveConfiguration written, Consumer<NamedSecrets> whenValid) {
     Configuration wanted = ReloadableKeys.merge(running(), written.configuration().withoutRealms());
     LoadedCredentials next = read(wanted);
     List<String> changed =
@@ -136,7 +139,7 @@ final class CredentialWatch {
     if (!errors.isEmpty()) {
       throw new ConfigException(errors);
     }
-    whenValid.run();
+    whenValid.accept(next.named());
     use(next);
   }
 

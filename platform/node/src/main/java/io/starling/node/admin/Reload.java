@@ -131,7 +131,7 @@ public final class Reload {
     List<Path> hidden = node.features().context().privateFiles();
     loaded.privateFiles().stream().filter(file -> !hidden.contains(file)).forEach(hidden::add);
     ConnectionLimits limits = credentials.running().limits().connections();
-    credentials.reload(loaded, () -> node.storage().administration().declare(written));
+    credentials.reload(loaded, named -> node.storage().administration().declare(written, named));
     Configuration running = credentials.running();
     Logging.apply(running.log());
     node.listeners().router().logSlowCalls(running.log().slowCalls());

@@ -3,10 +3,12 @@ package io.starling.node.config;
 import io.starling.cluster.port.ClusterSettings;
 import io.starling.kit.http.ClientTls;
 import io.starling.kit.http.OutboundSettings;
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.secret.SecretSettings;
 import io.starling.security.document.DocumentException;
 import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.RealmDocuments;
+import io.starling.security.document.SecretPasswords;
 import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +66,7 @@ public record Configuration(
     listeners = Collections.unmodifiableMap(new LinkedHashMap<>(listeners));
     realms = List.copyOf(realms);
     checkListeners(listeners);
-    checkRealms(realms);
+    checkRealms(realms, secrets.keySet());
     checkCluster(node, listeners, cluster);
   }
 
@@ -165,7 +168,7 @@ public record Configuration(
         : null;
   }
 
-  private static void checkRealms(List<RealmEntry> realms) {
+  private static void checkRealms(List<RealmEntry> realms, Set<String> secrets) {
     Set<String> uris = new HashSet<>();
     for (int i = 0; i < realms.size(); i++) {
       if (!uris.add(realms.get(i).uri())) {
@@ -174,7 +177,7 @@ public record Configuration(
       }
     }
     try {
-      read(realms);
+      read(realms, secrets);
     } catch (DocumentException e) {
       throw faults(e);
     }
@@ -189,7 +192,7 @@ public record Configuration(
   record RealmProblems(List<ConfigProblem> warnings, List<ConfigProblem> mistakes) {}
 
   RealmProblems realmProblems() {
-    RealmDocuments read = read(realms);
+    RealmDocuments read = read(realms, secrets.keySet());
     return new RealmProblems(
         Stream.concat(read.warnings().stream(), read.remarks().stream())
             .map(Configuration::problem)
@@ -209,8 +212,14 @@ public record Configuration(
   }
 
   /** Reads the realms' documents; passwords in clear are left out, since that is fast. */
-  private static RealmDocuments read(List<RealmEntry> realms) {
-    return RealmDocuments.read(documents(realms), (password, methods) -> List.of());
+  private static RealmDocuments read(List<RealmEntry> realms, Set<String> secrets) {
+    UnaryOperator<String> defined =
+        name -> {
+          NamedSecrets.requireDefined(name, secrets);
+          return name;
+        };
+    return RealmDocuments.read(
+        documents(realms), new SecretPasswords((_, _) -> List.of(), defined));
   }
 
   private static ConfigProblem problem(DocumentProblem problem) {

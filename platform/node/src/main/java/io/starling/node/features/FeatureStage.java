@@ -87,6 +87,7 @@ public record FeatureStage(
     procedures.with(all.procedures());
     documents.addTo(administration);
     documents.followPrototypes(administration.directory());
+    administration.useSecrets(context.namedSecrets());
     procedures.explain(all.explainer());
     procedures.consult(
         all::historyReaders, () -> LossReports.durable(losses), () -> LossReports.skipped(losses));

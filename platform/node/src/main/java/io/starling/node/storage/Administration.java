@@ -13,6 +13,7 @@ import io.starling.administration.backup.Backups;
 import io.starling.administration.bootstrap.Bootstrap;
 import io.starling.administration.bootstrap.DeclaredRealms;
 import io.starling.kit.Condition;
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.LimitSettings;
 import io.starling.node.config.SecuritySettings;
@@ -109,6 +110,7 @@ public final class Administration implements AutoCloseable {
   private final ValueMemory values;
   private final AdminProcedures procedures;
   private final Bootstrap bootstrap;
+  private volatile NamedSecrets namedSecrets = NamedSecrets.NONE;
 
   private Administration(
       Configuration configuration, Path data, NewDisk disk, Store store, @Nullable AuditLog audit) {
@@ -227,7 +229,7 @@ public final class Administration implements AutoCloseable {
    * @throws NodeException when the file for the first administrator cannot be written
    */
   public void declare() {
-    lay(passwords);
+    lay(passwords, namedSecrets);
     try {
       bootstrap.prepare();
     } catch (UncheckedIOException e) {
@@ -269,16 +271,22 @@ public final class Administration implements AutoCloseable {
     declared.letObserversCall(procedures);
   }
 
+  /** Lets definitions of realms name the node's secrets as passwords. */
+  public void useSecrets(NamedSecrets named) {
+    namedSecrets = named;
+    procedures.withSecrets(named::password);
+  }
+
   /** Lays the realms of a configuration that has changed over those that are there. */
-  public void declare(Configuration configuration) {
+  public void declare(Configuration configuration, NamedSecrets named) {
     declared.announce(configuration.realmDocuments());
-    lay(new Passwords(configuration.security().authentication().passwords()));
+    lay(new Passwords(configuration.security().authentication().passwords()), named);
   }
 
   /** Only now passwords are judged: those that are stored already stay, whatever the rules say. */
-  private void lay(Passwords rules) {
+  private void lay(Passwords rules, NamedSecrets named) {
     try {
-      declared.lay(durable, rules);
+      declared.lay(durable, rules, named::password);
     } catch (DocumentException faulty) {
       throw Configuration.faults(faulty);
     }
