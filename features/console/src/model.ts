@@ -305,7 +305,7 @@ export type ApiDocument = {
   info?: unknown
   meta?: unknown
   name?: string | null
-  realm_uri: string
+  realm_uri?: string | null
   refused?: unknown
   security?: { [key: string]: unknown } | string
   status_codes?: { [key: string]: unknown } | string | null
@@ -2718,7 +2718,8 @@ export type UserDocumentPassword = {
   auto_correct?: unknown
   data?: unknown
   params?: unknown
-  protocol: string
+  protocol?: string | null
+  secret?: string | null
   type?: unknown
   version?: string | null
 }

@@ -174,7 +174,7 @@ class TenantsTest {
     add("stark");
     WampClient service = node.join("stark", service(PASSWORD));
     service.register("shop.price", _ -> 1).join();
-    String why = "why call stark shop.price --as service";
+    String why = "why call shop.price --realm stark --as service";
 
     split(95, 5);
     assertThat(done(why)).contains("version=v2 gets 5.0%", ", or to the connector");

@@ -261,7 +261,7 @@ final class Specifications implements DocumentHandler<Specification> {
 
   @Override
   public String viewFields() {
-    return "{id: string, refused?: string[]}";
+    return "{id: string, realm_uri: string, refused?: string[]}";
   }
 
   @Override
