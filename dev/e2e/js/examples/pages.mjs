@@ -21,6 +21,7 @@
 // the recipes that are written in Python. The accounts recipe quotes the starter, and ../accounts runs it. The
 // devices recipe shows examples/devices, and devices.test.mjs runs it. ../accounts/devices.test.mjs applies its blocks
 // marked `edit FILE` to a starter project. These are diffs, whose parts are separated by `...`.
+// ../../pages/test_existing_backend.py runs its recipe, which uses `save` and `terminal`.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { DELIVERY, DEVICES, ROOT, WORKSPACE } from './workspace.mjs'
