@@ -127,10 +127,11 @@ export async function observeThroughASubgroup() {
   await ivy.page.close();
 }
 
-export async function keepTheLastAdministrator(night, name) {
-  await night.go(`realms/${MASTER}/users/${name}`);
-  await night.press('Disable');
-  await isRefused(night, 'Disable', 'would lock out all administrators');
+export async function keepTheMasterRealmOpen(night) {
+  await night.go(`realms/${MASTER}`);
+  await night.press('Edit');
+  await night.fill({ 'New sessions': 'refused' }, night.dialog);
+  await isRefused(night, 'Save', 'would lock out all administrators');
   await cancel(night);
 }
 

@@ -6,7 +6,7 @@ import { createServer, request } from 'node:http';
 import { after } from 'node:test';
 import { Inbox, within } from '../lib/wait.mjs';
 import {
-  askTheNode, deleteOneSource, editTogetherWithoutANode, keepAnothersChange, keepTheLastAdministrator, observeThroughASubgroup, replaceNothingUnseen,
+  askTheNode, deleteOneSource, editTogetherWithoutANode, keepAnothersChange, keepTheMasterRealmOpen, observeThroughASubgroup, replaceNothingUnseen,
 } from './changes.mjs';
 import {
   a, administer, ADMINISTRATOR, b, bootstrapToken, c, consoleUrl, found, join, LONG, MARKUP, MASTER, PASSWORD, REALM, silent, until,
@@ -470,7 +470,7 @@ longStep('the node decides who may log in, and what an open realm allows', () =>
 
 longStep('an observer through a subgroup is offered no change and no tickets', observeThroughASubgroup);
 
-longStep('the only administrator cannot disable their account', () => keepTheLastAdministrator(night, ADMINISTRATOR));
+longStep('the master realm cannot be closed', () => keepTheMasterRealmOpen(night));
 
 step('a refusal offers its remedy', () => followRemedies(night, till.session));
 
