@@ -32,7 +32,7 @@ class TenantsTest {
       """
       outbound: {allow: [127.0.0.1/32]}
       secrets:
-        token: {file: "%1$s/token", realms: [tenant]}
+        token: {file: "%1$s/token", realms: [tenant, late]}
         service: {file: "%1$s/service"}
         rotating: {file: "%1$s/rotating"}
       realms:
@@ -154,6 +154,17 @@ class TenantsTest {
 
     done("backup restore morning --realm umbrella");
     assertThat(done("connector status umbrella")).contains("idle");
+  }
+
+  @Test
+  void aStoredDocumentStartsWhenItsRealmGetsThePrototype() throws IOException {
+    done("apply --realm late " + write("late.yaml", TENANT.replace("prototype_uri: tenant", "")));
+    write("starling.yaml", Files.readString(folder.resolve("starling.yaml")).replace(", late", ""));
+    done("config reload");
+    assertThat(done("connector status late")).contains("blocked");
+
+    done("realm update late --prototype tenant");
+    assertThat(done("connector status late")).contains("idle");
   }
 
   @Test
