@@ -1,9 +1,10 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
+import { parse } from '../json'
 import { FRESH, useLoad } from '../load'
-import type { Group } from '../model'
+import type { Group, GroupDocumentLimits } from '../model'
 import { Act, Change, changed, Opener } from '../parts/change'
-import { Choices, Text } from '../parts/fields'
+import { Choices, Code, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
 import { go, to } from '../route'
@@ -39,13 +40,16 @@ export function Groups({ realm }: { realm: string }) {
 function EditGroup({ realm, group, close }: { realm: string; group?: Group; close: () => void }) {
   const others = useGroups(realm).filter((each) => each !== group?.name)
   const [name, setName] = useState(group?.name ?? '')
-  const [before] = useState(group ? { name, groups: group.groups } : {})
+  const [limits, setLimits] = useState(group?.limits ? JSON.stringify(group.limits) : '')
+  const [before] = useState(group ? { name, groups: group.groups, limits } : { limits })
   const [groups, setGroups] = useState(group?.groups ?? [])
-  const after = { name, groups }
-  const apply = async () =>
-    group
-      ? ask('group.update', [realm, name, changed(before, after, await call('group.get', [realm, name]))])
-      : ask('group.add', [realm, after])
+  const after = { name, groups, limits }
+  const apply = async () => {
+    const newLimits = limits !== before.limits && { limits: parse<GroupDocumentLimits>(limits || '{}') }
+    if (!group) return ask('group.add', [realm, { name, groups, ...newLimits }])
+    const now = await call('group.get', [realm, name])
+    return ask('group.update', [realm, name, { ...changed(before, after, now), ...newLimits }])
+  }
   return (
     <Change
       title={group ? `Edit “${group.name}”` : 'Add a group'}
@@ -62,6 +66,12 @@ function EditGroup({ realm, group, close }: { realm: string; group?: Group; clos
         value={groups}
         onChoose={setGroups}
         empty="There are no other groups."
+      />
+      <Code
+        label="Limits for each member (JSON)"
+        placeholder='{"message_rate_per_user": 100}'
+        value={limits}
+        onInput={setLimits}
       />
     </Change>
   )
@@ -96,6 +106,7 @@ export function GroupPage({ realm, name }: { realm: string; name: string }) {
           <Facts
             of={[
               ['Belongs to', plain(value.groups)],
+              ['Limits', value.limits && plain(value.limits)],
               ...Object.entries(value.meta).map(([key, each]): [string, string] => [key, plain(each)]),
             ]}
           />

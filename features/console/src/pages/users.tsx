@@ -60,7 +60,8 @@ export function UserList({ realm, group }: { realm: string; group?: string }) {
 /** Returns the names of the groups of a realm. */
 export function useGroups(realm: string): string[] {
   const groups = useLoad(() => call('group.list', [realm], { limit: 1000 }), [realm])
-  return groups.value?.map((group) => group.name) ?? []
+  // The group `anonymous` only sets limits, and cannot have members.
+  return groups.value?.map((group) => group.name).filter((name) => name !== 'anonymous') ?? []
 }
 
 function NewUser({ realm, close }: { realm: string; close: () => void }) {
