@@ -481,6 +481,7 @@ export type ApiView = {
 
 export type AuditEntry = {
   after?: { [key: string]: unknown } | null
+  arguments?: { [key: string]: unknown }
   before?: { [key: string]: unknown } | null
   error?: string | null
   node: string

@@ -51,7 +51,7 @@ const COLUMNS: Column<AuditEntry>[] = [
   { title: 'Node', isMinor: true, cell: ({ node }) => node },
 ]
 
-const detail = ({ time, seq, node, who, before, after, omitted }: AuditEntry) => (
+const detail = ({ time, seq, node, who, arguments: given = {}, before, after, omitted }: AuditEntry) => (
   <>
     <Facts
       of={[
@@ -64,6 +64,7 @@ const detail = ({ time, seq, node, who, before, after, omitted }: AuditEntry) =>
         ['Not shown', omitted],
       ]}
     />
+    {Object.keys(given).length > 0 && <Json title="Arguments" of={given} />}
     {(before || after) && (
       <div class="payloads">
         {before && <Json title="Before" of={before} />}

@@ -121,6 +121,7 @@ final class WebhookProcedures {
                 fields.get("match"),
                 fields.get("key"),
                 fields.get("signing_secret")));
+    call.record("created", created);
     return Map.of("name", name, "created", created, "keys", editor.keys());
   }
 
@@ -216,8 +217,11 @@ final class WebhookProcedures {
           .join()
           .client()
           .call(call.realm().uri(), testEvent(procedure, publication), outcome::complete);
-      if (outcome.join() instanceof CallOutcome.Failure failure && !attempt.isDone()) {
-        throw AdminException.invalid("the test event was not sent: " + failure.text());
+      if (outcome.join() instanceof CallOutcome.Failure failure) {
+        if (!attempt.isDone()) {
+          throw AdminException.invalid("the test event was not sent: " + failure.text());
+        }
+        call.recordError(failure.error().text());
       }
       return attempt.resultNow().row();
     } finally {

@@ -13,7 +13,11 @@ record BondyTokenProcedures(RefreshTokens tokens) {
 
   List<AdminProcedure> all() {
     return List.of(
-        ofRealm("oauth2.token.revoke", this::revoke, text("client_id"), text("refresh_token"))
+        ofRealm(
+                "oauth2.token.revoke",
+                this::revoke,
+                text("client_id"),
+                text("refresh_token").secret())
             .withNamedRealm()
             .tells("oauth2.token.revoked")
             .onlyForBondy(),

@@ -40,12 +40,11 @@ public final class ActEvents implements AdminAct.Witness {
   }
 
   private void tell(AdminAct act, String topic) {
-    boolean isOfRealm = topic.startsWith("realm.");
-    Uri about = isOfRealm ? Uri.of(act.object()) : act.realm();
+    boolean isOfRealm = topic.startsWith("realm.") && !topic.startsWith("realm.task.");
+    boolean hasObject = !act.object().isEmpty();
+    Uri about = isOfRealm && hasObject ? Uri.of(act.object()) : act.realm();
     List<String> args =
-        isOfRealm || act.object().isEmpty()
-            ? List.of(about.text())
-            : List.of(about.text(), act.object());
+        isOfRealm || !hasObject ? List.of(about.text()) : List.of(about.text(), act.object());
     Map<String, Object> kwargs = new LinkedHashMap<>();
     kwargs.put("procedure", OURS + act.procedure());
     kwargs.put("authid", act.call().principal().authid());

@@ -15,17 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param call who called, from where, and the procedure as it was called
  * @param procedure the procedure's name, without the prefix
  * @param realm the realm that it was about; when it was refused before that was clear, the caller's
- * @param object the name of the user, group or realm; empty when it is about none
+ * @param object the name of what it was about; empty if that is the whole realm, or is not known
+ * @param arguments by their names, without secrets; empty if the call was refused
  * @param before the object before the call, without secrets; null when it was not there
  * @param after the object after the call; null when it is not there
  * @param topic the topic on which the change is told, without the prefix; null when nothing changed
- * @param error the error that it was answered with; null when it was carried out
+ * @param error why the call was refused, or why its action has failed; otherwise null
  */
 public record AdminAct(
     ServiceCall call,
     String procedure,
     Uri realm,
     String object,
+    Map<String, Object> arguments,
     @Nullable Map<String, ? extends @Nullable Object> before,
     @Nullable Map<String, ? extends @Nullable Object> after,
     @Nullable String topic,

@@ -29,6 +29,8 @@ public final class AdminCall {
   /** The most that an answer tells: who has more reads the first ones, and calls again. */
   private static final int REMARKS_MAX = 50;
 
+  private static final String ERROR = "error";
+
   private final ServiceCall call;
   private final Realm realm;
   private final List<@Nullable Object> args;
@@ -85,6 +87,15 @@ public final class AdminCall {
   /** Adds a value to {@code after} in the call's audit entry. It must not be a secret. */
   public void record(String key, Object value) {
     recorded.put(key, value);
+  }
+
+  /** Marks the audit entry as failed, for a call whose result reports the failure of its action. */
+  public void recordError(String error) {
+    record(ERROR, error);
+  }
+
+  @Nullable String recordedError() {
+    return (String) recorded.get(ERROR);
   }
 
   Map<String, Object> recorded() {
@@ -184,27 +195,6 @@ public final class AdminCall {
   /** Returns what people should be told, though the call was carried out. */
   List<String> remarks() {
     return List.copyOf(remarks);
-  }
-
-  /**
-   * Returns the name of the object that the first argument names or describes; empty when it does
-   * not.
-   */
-  String objectName() {
-    Object first = args.isEmpty() ? null : args.getFirst();
-    if (first instanceof Map<?, ?> document) {
-      for (String key : List.of("username", "client_id", "name", "uri")) {
-        if (document.get(key) instanceof String name) {
-          return name;
-        }
-      }
-    }
-    return first instanceof String name ? name : "";
-  }
-
-  /** Returns what the call says of the object, or its arguments as they are. */
-  Map<String, ? extends @Nullable Object> document() {
-    return !args.isEmpty() && args.getFirst() instanceof Map ? dict(0) : Map.of("arguments", args);
   }
 
   /** Tells whether there is an argument that is not null. */

@@ -420,7 +420,8 @@ public final class AdminProcedure {
     return topic;
   }
 
-  boolean changes() {
+  /** Returns whether it is {@linkplain #audited audited}. */
+  public boolean changes() {
     return topic != null;
   }
 

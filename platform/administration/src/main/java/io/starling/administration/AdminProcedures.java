@@ -411,6 +411,7 @@ public final class AdminProcedures implements Services {
       if (excess != null && !named.procedure.changes()) {
         throw new AdminException(AdminException.TOO_LONG, excess);
       }
+      acting.returned(result);
       if (acting.ended(null)) {
         if (excess == null) {
           call.result(

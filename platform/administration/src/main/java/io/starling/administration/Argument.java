@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name also in the query and the body of HTTP requests
  * @param isOptional whether it may be missing; keyword arguments always may
+ * @param isSecret whether the audit log must omit it
  */
-public record Argument(String name, Kind kind, boolean isOptional, ArgumentLimit limit) {
+public record Argument(
+    String name, Kind kind, boolean isOptional, ArgumentLimit limit, boolean isSecret) {
 
   /** What an argument is. */
   public enum Kind {
@@ -34,7 +36,13 @@ public record Argument(String name, Kind kind, boolean isOptional, ArgumentLimit
   }
 
   private Argument(String name, Kind kind) {
-    this(name, kind, false, kind == Kind.DOCUMENT ? ArgumentLimit.NONE : ArgumentLimit.DEFAULT);
+    // Any object or document can contain a secret.
+    this(
+        name,
+        kind,
+        false,
+        kind == Kind.DOCUMENT ? ArgumentLimit.NONE : ArgumentLimit.DEFAULT,
+        kind == Kind.DOCUMENT || kind == Kind.OBJECT);
   }
 
   /** Returns an argument that is a string. */
@@ -84,12 +92,17 @@ public record Argument(String name, Kind kind, boolean isOptional, ArgumentLimit
 
   /** Returns the same, which may be missing. */
   public Argument optional() {
-    return new Argument(name, kind, true, limit);
+    return new Argument(name, kind, true, limit, isSecret);
   }
 
   /** Returns this argument with another maximum size. */
   public Argument limitedTo(ArgumentLimit other) {
-    return new Argument(name, kind, isOptional, other);
+    return new Argument(name, kind, isOptional, other, isSecret);
+  }
+
+  /** Returns this argument as one that holds a credential or a payload. */
+  public Argument secret() {
+    return new Argument(name, kind, isOptional, limit, true);
   }
 
   /** Refuses a value that is too large. */

@@ -107,10 +107,14 @@ final class BackupProcedures {
     if (!(Objects.requireNonNullElse(asked.get(EVENTS), true) instanceof Boolean hasEvents)) {
       throw AdminException.invalid("events: expected true or false");
     }
+    call.record("backup", asked);
     try {
-      return hasEvents
-          ? withEvents(call, filename(asked), realms)
-          : withoutEvents(call, filename(asked), realms);
+      Map<String, Object> made =
+          hasEvents
+              ? withEvents(call, filename(asked), realms)
+              : withoutEvents(call, filename(asked), realms);
+      call.about(String.valueOf(made.get("filename")));
+      return made;
     } catch (FileAlreadyExistsException e) {
       throw new AdminException("already_exists", "a backup with this name already exists");
     } catch (IOException e) {
@@ -118,14 +122,14 @@ final class BackupProcedures {
     }
   }
 
-  private Object withoutEvents(AdminCall call, @Nullable String filename, List<String> realms)
-      throws IOException {
+  private Map<String, Object> withoutEvents(
+      AdminCall call, @Nullable String filename, List<String> realms) throws IOException {
     archive.get().storeGaps().forEach(gap -> call.warn("the backup may be out of date: " + gap));
     return view(backups.create(filename, realms));
   }
 
-  private Object withEvents(AdminCall call, @Nullable String filename, List<String> realms)
-      throws IOException {
+  private Map<String, Object> withEvents(
+      AdminCall call, @Nullable String filename, List<String> realms) throws IOException {
     Backups.WithEvents made = backups.createWithEvents(filename, realms, archive.get());
     if (!made.events().gaps().isEmpty()) {
       throw new AdminException(
@@ -204,6 +208,7 @@ final class BackupProcedures {
     }
     ApplyPreview restored = call.isPreview() ? preview : new ApplyPreview(context.directory());
     documents.forEach(document -> items.addAll(document.restore(restored, call)));
+    RealmDifference.record(call, items);
     return context.uploads().first(call.call().session(), items, Pages.limit(call));
   }
 

@@ -106,11 +106,11 @@ final class MetaApiProcedures {
             .returns("{...SessionRoute, id: integer | null}[]")
             .inPages(number("after"))
             .at("GET " + sessions + "/{id}/subscriptions"),
-        ofOne("session.drain", "starling.nodes.drain")
+        ofOneSession("session.drain", "starling.nodes.drain")
             .returns("Session")
             .audited("session.drained")
             .at("POST " + sessions + "/{id}/drain"),
-        ofOne("session.kill", SESSION + "kill")
+        ofOneSession("session.kill", SESSION + "kill")
             .returnsNothing()
             .keywords(farewell)
             .audited("session.killed")
@@ -183,6 +183,20 @@ final class MetaApiProcedures {
   /** Declares one that asks the meta API about an id. */
   private AdminProcedure ofOne(String name, String asked) {
     return ofRealm(name, call -> ask(call, asked, id(call)), number("id"));
+  }
+
+  /** Declares one that acts on a session. Its user is the object in the audit log. */
+  private AdminProcedure ofOneSession(String name, String asked) {
+    return ofRealm(
+        name,
+        call -> {
+          if (find(call, SESSION + "get", id(call)) instanceof Map<?, ?> session
+              && session.get(AUTHID) instanceof String authid) {
+            call.about(authid);
+          }
+          return ask(call, asked, id(call));
+        },
+        number("id"));
   }
 
   /** Declares one that lists the sessions of a registration or subscription. */

@@ -246,6 +246,17 @@ final class RealmDifference {
     return gone;
   }
 
+  /** Adds the changed objects to a call's audit entry. Their values can contain secrets. */
+  static void record(AdminCall call, List<Map<String, String>> items) {
+    call.record("change_count", items.size());
+    call.record(
+        "changes",
+        items.stream()
+            .limit(NAMED_MAX)
+            .map(it -> it.get("action") + " " + it.get("kind") + " " + it.get("name"))
+            .toList());
+  }
+
   private void item(String action, String kind, String name) {
     items.add(Map.of("action", action, "kind", kind, "name", name));
   }

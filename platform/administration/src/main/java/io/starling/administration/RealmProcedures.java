@@ -418,6 +418,7 @@ final class RealmProcedures {
       section.apply().run();
       items.addAll(section.items());
     }
+    RealmDifference.record(call, items);
     return told(call, items);
   }
 

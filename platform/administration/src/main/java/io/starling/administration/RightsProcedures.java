@@ -16,6 +16,7 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Permission;
+import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.MatchPolicy;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.grant.*} and {@code starling.rbac.*}. */
@@ -103,6 +105,7 @@ final class RightsProcedures {
 
   private @Nullable Object create(AdminCall call) {
     List<Grant> grants = context.documents(call, call.realm()).grants(call.dict(0));
+    call.about(urisOf(grants));
     context.changes().run(draft -> draft.addGrants(call.realm().uri(), grants));
     return null;
   }
@@ -110,6 +113,7 @@ final class RightsProcedures {
   /** Takes permissions away: of each grant of the same role, resource and effect those named. */
   private @Nullable Object revoke(AdminCall call) {
     List<Grant> revoked = context.documents(call, call.realm()).revoked(call.dict(0));
+    call.about(urisOf(revoked));
     context
         .changes()
         .run(
@@ -126,6 +130,14 @@ final class RightsProcedures {
               }
             });
     return null;
+  }
+
+  private static String urisOf(List<Grant> grants) {
+    return grants.stream()
+        .map(Grant::resource)
+        .map(resource -> resource.equals(Resource.ANY) ? "*" : resource.uri().text())
+        .distinct()
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns whether there was something to take. */

@@ -19,6 +19,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.source.*}. */
@@ -70,6 +71,8 @@ final class SourceProcedures {
 
   private Object add(AdminCall call) {
     List<Source> added = context.documents(call, call.realm()).sources(call.dict(0));
+    call.about(
+        added.stream().map(it -> it.who().toString()).distinct().collect(Collectors.joining(", ")));
     if (added.stream().anyMatch(source -> source.authenticator() != null)
         && !call.call().realm().equals(masterRealm)) {
       throw new AdminException(

@@ -77,14 +77,14 @@ final class TicketProcedures {
                 duration("expiry_time_secs"),
                 flag("allow_sso"),
                 text("client_id"),
-                text("client_ticket"),
+                text("client_ticket").secret(),
                 text("device_id"),
                 array("roles"))
             .ignoresFromBondy("client_instance_id")
             .tells("ticket.issued"),
         ofUser("ticket.verify", call -> view(verified(call, call.text(0))), text("ticket"))
             .returns(TICKET_SHAPE),
-        ofUser("ticket.revoke", this::revoke, text("ticket"))
+        ofUser("ticket.revoke", this::revoke, text("ticket").secret())
             .returnsNothing()
             .keywords(flag("logout"))
             .tells("ticket.revoked")
@@ -145,6 +145,7 @@ final class TicketProcedures {
                 roles,
                 !caller.roleLimit().isEmpty()));
     call.about(issued.ticket().authid());
+    call.record("id", issued.ticket().id());
     Map<String, @Nullable Object> view = new LinkedHashMap<>();
     view.put("ticket", issued.token());
     view.putAll(view(issued.ticket()));
@@ -286,6 +287,7 @@ final class TicketProcedures {
           AdminException.NOT_AUTHORIZED, "this ticket has more roles than your session");
     }
     call.about(ticket.authid());
+    call.record("id", ticket.id());
     if (call.flagKeyword("logout", false)) {
       tickets.logOut(ticket);
     } else {

@@ -52,8 +52,8 @@ final class UserProcedures extends MemberProcedures<User> {
                 "user.change_password",
                 this::changePassword,
                 text("username"),
-                text("new_password"),
-                text("old_password").optional())
+                text("new_password").secret(),
+                text("old_password").secret().optional())
             .returnsNothing()
             .tells("user.credentials_changed")
             .at("POST " + user + "/change_password")

@@ -28,7 +28,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.consumer.*}: those of every document, with create and seek. */
@@ -88,10 +87,7 @@ final class ConsumerProcedures {
 
   /** Replaces the standard procedure only because {@code create} has its HTTP path. */
   private Object load(AdminCall call) {
-    call.about("");
-    Plan<Definition> plan = documents.editor().load(call.value(0), Request.of(call));
-    call.about(plan.documents().stream().map(Document::id).collect(Collectors.joining(", ")));
-    return plan.answer(documents.kind());
+    return documents.editor().load(call.value(0), Request.of(call)).answer(documents.kind());
   }
 
   /** Creates a consumer, or changes the named fields of one and keeps its position. */

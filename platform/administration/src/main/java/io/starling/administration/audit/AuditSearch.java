@@ -29,7 +29,7 @@ public record AuditSearch(String text, Instant before, int limit) {
 
   private static final int BLOCK_BYTES = 64 << 10;
 
-  /** A longer entry is returned without the object's old and new state. */
+  /** A longer entry is returned without its arguments, and the object's old and new state. */
   private static final int ENTRY_BYTES_MAX = 4 << 10;
 
   /**
@@ -101,6 +101,7 @@ public record AuditSearch(String text, Instant before, int limit) {
     }
     Map<String, @Nullable Object> entry = line.said();
     if (bytes.length > ENTRY_BYTES_MAX) {
+      entry.remove("arguments");
       entry.remove("before");
       entry.remove("after");
       entry.computeIfPresent("object", (_, name) -> shortened(name.toString()));

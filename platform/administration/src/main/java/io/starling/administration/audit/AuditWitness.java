@@ -122,11 +122,16 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
   public boolean saw(AdminAct act) {
     ServiceCall call = act.call();
     Caller caller = new Caller(call.realm(), call.principal(), call.session(), call.origin());
-    if (act.error() != null && !takeLine(caller, call.procedure(), act.object(), act.error())) {
+    boolean isDone = act.topic() != null;
+    if (!isDone
+        && act.error() != null
+        && !takeLine(caller, call.procedure(), act.object(), act.error())) {
       return true;
     }
+    String object = isDone && act.object().isEmpty() ? act.realm().text() : act.object();
     Map<String, @Nullable Object> line =
-        line(caller, call.procedure().text(), act.realm(), act.object(), act.error());
+        line(caller, call.procedure().text(), act.realm(), object, act.error());
+    line.put("arguments", act.arguments());
     line.put("before", act.before());
     line.put("after", act.after());
     return append(line, act.procedure(), call.principal().authid()) || !isRequired;

@@ -44,7 +44,16 @@ class RefusalsTest {
       TestCall call = new TestCall("com.shop", "ann", "starling.user.delete", Map.of(), "root");
       assertThat(
               witness.saw(
-                  new AdminAct(call, "user.delete", call.realm(), "root", null, null, null, error)))
+                  new AdminAct(
+                      call,
+                      "user.delete",
+                      call.realm(),
+                      "root",
+                      Map.of(),
+                      null,
+                      null,
+                      null,
+                      error)))
           .isTrue();
     }
   }
@@ -124,7 +133,8 @@ class RefusalsTest {
     TestCall call = new TestCall("com.shop", name, "starling.user.delete", Map.of(), name);
 
     witness.saw(
-        new AdminAct(call, "user.delete", call.realm(), name, null, null, null, "not_found"));
+        new AdminAct(
+            call, "user.delete", call.realm(), name, Map.of(), null, null, null, "not_found"));
     deny("com.shop", name, 1);
     witness.close();
 

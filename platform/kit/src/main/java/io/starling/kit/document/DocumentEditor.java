@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -135,7 +136,37 @@ public final class DocumentEditor<T> {
    * @param input one document or a list, as values or as text
    */
   public Plan<T> load(@Nullable Object input, Request request) {
-    return apply(() -> requireHarmless(plan(input, request, new Findings()), request));
+    Plan<T> plan = apply(() -> requireHarmless(plan(input, request, new Findings()), request));
+    if (request.call() != null) {
+      audit(plan, request.call());
+    }
+    return plan;
+  }
+
+  /** Records the names of the changed keys. Their values can be large, and can contain secrets. */
+  private void audit(Plan<T> plan, AdminCall call) {
+    call.about(String.join(", ", plan.documents().stream().map(Document::id).toList()));
+    List<String> created = new ArrayList<>();
+    Map<String, List<String>> changedKeys = new LinkedHashMap<>();
+    for (Edit<T> edit : plan.edits()) {
+      Document<T> before = edit.before();
+      if (before == null) {
+        created.add(edit.document().id());
+      } else {
+        changedKeys.put(before.id(), changedKeys(before, edit.document()));
+      }
+    }
+    call.record("created", created);
+    call.record("changed_keys", changedKeys);
+  }
+
+  private List<String> changedKeys(Document<T> before, Document<T> after) {
+    Map<String, @Nullable Object> old = kind.write(before.content());
+    Map<String, @Nullable Object> now = kind.write(after.content());
+    return Stream.concat(old.keySet().stream(), now.keySet().stream())
+        .distinct()
+        .filter(key -> !Objects.equals(old.get(key), now.get(key)))
+        .toList();
   }
 
   /** Refuses what {@link #load} would refuse, and stores nothing. */

@@ -8,7 +8,6 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
 import io.starling.administration.Precondition;
-import io.starling.kit.document.DocumentEditor.Plan;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentKind.Scope;
 import io.starling.kit.document.Edit.Action;
@@ -96,10 +95,7 @@ final class DocumentProcedures<T> {
   }
 
   private Object load(AdminCall call) {
-    Plan<T> plan = editor.load(call.value(0), Request.of(call));
-    List<String> ids = plan.documents().stream().map(Document::id).toList();
-    call.about(String.join(", ", ids));
-    return plan.answer(kind);
+    return editor.load(call.value(0), Request.of(call)).answer(kind);
   }
 
   private Object check(AdminCall call) {

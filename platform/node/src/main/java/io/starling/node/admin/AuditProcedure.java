@@ -37,7 +37,8 @@ final class AuditProcedure {
       AuditEntry {
         node: string, seq: integer, time: instant, procedure?: string, realm?: string,
         object?: string, error?: string | null, before?: {*: any} | null, after?: {*: any} | null,
-        number?: integer, omitted?: string, removed?: {seq: integer, hash: string},
+        arguments?: {*: any}, number?: integer, omitted?: string,
+        removed?: {seq: integer, hash: string},
         who?: {realm: string, authid: string, authrole: string, authmethod: string, name?: string,
           session: integer, address: string | null, transport: string, listener: string}
       }

@@ -86,6 +86,7 @@ record ListenerProcedures(OpenListeners listeners) {
   private List<String> named(AdminCall call) {
     List<String> all = listeners.ofClients();
     if (!call.has(0)) {
+      call.about(String.join(", ", all));
       return all;
     }
     String name = call.text(0);

@@ -80,11 +80,14 @@ final class TryProcedures {
     return List.of(
         declare("try.call", "procedure", this::call)
             .returns("Outcome {error?: string, args: any[], kwargs: {*: any}}")
-            .keywords(array("args").limitedTo(ArgumentLimit.NONE), object("kwargs"))
+            .keywords(array("args").limitedTo(ArgumentLimit.NONE).secret(), object("kwargs"))
             .audited("try.called"),
         declare("try.publish", "topic", TryProcedures::publish)
             .returns("Outcome")
-            .keywords(array("args").limitedTo(ArgumentLimit.NONE), object("kwargs"), flag("retain"))
+            .keywords(
+                array("args").limitedTo(ArgumentLimit.NONE).secret(),
+                object("kwargs"),
+                flag("retain"))
             .audited("try.published"),
         declare("try.subscribe", "topic", this::subscribe)
             .returns("Outcome | null")
@@ -227,7 +230,7 @@ final class TryProcedures {
     Map<String, Object> view = new LinkedHashMap<>();
     if (outcome instanceof CallOutcome.Failure failure) {
       view.put("error", failure.error().text());
-      call.record("error", failure.error().text());
+      call.recordError(failure.error().text());
     }
     view.put("args", outcome.args());
     view.put("kwargs", outcome.kwargs());
