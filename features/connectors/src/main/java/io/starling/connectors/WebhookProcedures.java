@@ -40,9 +40,6 @@ import org.jspecify.annotations.Nullable;
 /** The procedures {@code starling.webhook.*}. */
 final class WebhookProcedures {
 
-  /** No client can publish to this topic, so a receiver can tell test events from real ones. */
-  private static final String TEST_TYPE = "starling.webhook.test";
-
   /** Shorter than the minute after which an administrative call over HTTP is given up. */
   private static final Duration TEST_TIMEOUT = Duration.ofSeconds(45);
 
@@ -232,9 +229,12 @@ final class WebhookProcedures {
   private static CallRequest testEvent(Uri procedure, String publication) {
     Map<String, Object> details =
         Map.of(
-            "publication", publication,
-            "topic", TEST_TYPE,
-            "time", Instant.ofEpochMilli(System.currentTimeMillis()).toString());
+            "publication",
+            publication,
+            "topic",
+            Webhooks.TEST_TYPE,
+            "time",
+            Instant.ofEpochMilli(System.currentTimeMillis()).toString());
     return new CallRequest(
         procedure,
         CallOptions.DEFAULT,

@@ -63,6 +63,9 @@ final class ConnectorCall {
   private final EventLoop loop;
   private final Reservation memory;
 
+  /** A test can run on a node that makes no deliveries, where nothing would clear its failure. */
+  private final boolean isTest;
+
   private final long startNanos = System.nanoTime();
   private @Nullable Response received;
   private Dispatched dispatched = Dispatched.NO;
@@ -80,6 +83,7 @@ final class ConnectorCall {
     this.call = call;
     this.loop = connector.loop();
     this.memory = connector.reserve();
+    this.isTest = WebhookBinding.isTest(call);
   }
 
   /** Starts the call, on the caller's loop. */
@@ -177,7 +181,8 @@ final class ConnectorCall {
             limits.retries(),
             buffer);
     dispatched = Dispatched.UNKNOWN;
-    await(connector.client(procedure).send(loop, connector.document().origin(), sent))
+    Upstreams client = isTest ? connector.clientForTest() : connector.client(procedure);
+    await(client.send(loop, connector.document().origin(), sent))
         .whenComplete(
             (response, failure) -> {
               if (failure != null) {
@@ -270,7 +275,11 @@ final class ConnectorCall {
 
   private void ended(@Nullable Failure failure) {
     release();
-    connector.ended(failure);
+    if (isTest && failure != null) {
+      connector.counts().failed();
+    } else {
+      connector.ended(failure);
+    }
     binding.ended(call, Duration.ofNanos(System.nanoTime() - startNanos), received, failure);
   }
 

@@ -275,6 +275,11 @@ public final class RunningConnector implements AutoCloseable {
     return operations.computeIfAbsent(procedure.uri(), _ -> client.forOperation());
   }
 
+  /** Returns a client whose failure opens no breaker of the connector, and raises no alarm. */
+  Upstreams clientForTest() {
+    return client.forOperation();
+  }
+
   @Nullable AccessTokens tokens() {
     return tokens;
   }

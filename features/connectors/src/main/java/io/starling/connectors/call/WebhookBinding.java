@@ -124,6 +124,11 @@ final class WebhookBinding implements Binding {
         : null;
   }
 
+  static boolean isTest(ServiceCall call) {
+    Map<?, ?> event = trustedEvent(call);
+    return event != null && Webhooks.TEST_TYPE.equals(event.get("topic"));
+  }
+
   /** Any other caller could choose the id, the topic and the data that the node signs. */
   private static Map<?, ?> event(ServiceCall call) {
     if (!call.principal().rights().equals(Principal.Rights.ROUTER)) {

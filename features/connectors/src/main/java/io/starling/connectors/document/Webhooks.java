@@ -9,6 +9,9 @@ public final class Webhooks {
   /** The keyword argument in which the consumer passes an event's details. */
   public static final String DETAILS_ARG = "x_webhook_event";
 
+  /** No client can publish to this topic, so a receiver can tell test events from real ones. */
+  public static final String TEST_TYPE = "starling.webhook.test";
+
   /** The delays between attempts, which add up to about three days. */
   public static final List<String> DELAYS =
       List.of("5s", "30s", "2m", "5m", "10m", "30m", "1h", "2h", "5h", "10h", "14h", "20h", "24h");

@@ -15,6 +15,8 @@ import io.starling.node.testing.Commands;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -165,6 +167,28 @@ class WebhookRepairTest {
   }
 
   @Test
+  void failedTestsDoNotBlockAWebhook() throws IOException {
+    site.service.on("tried", _ -> Response.of(503, "down"));
+    add("tried", "/tried");
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String url = "http://127.0.0.1:" + silent.getLocalPort();
+      site.administer(
+          "webhook.add", "shop", Map.of("name", "absent", "topic", "com.absent", "url", url));
+    }
+
+    for (int i = 0; i < 6; i++) {
+      assertThat(webhook("test shop tried")).startsWith("1 ").contains("503");
+    }
+    assertThat(webhook("test shop absent")).startsWith("1 ");
+
+    assertThat((List<?>) site.administer("connector.status", "shop"))
+        .map(Object::toString)
+        .filteredOn(row -> row.matches(".*webhook-(tried|absent).*"))
+        .hasSize(2)
+        .noneMatch(row -> row.contains("blocked"));
+  }
+
+  @Test
   void theLogHidesATokenInTheUrlAndKeepsTheStartOfALongResponse() {
     site.service.on(
         "echo",
@@ -255,16 +279,15 @@ class WebhookRepairTest {
   @Test
   void alarmsAndRefusalsNameTheWebhook() {
     failOnce("named");
-    for (int i = 0; i < 5; i++) {
-      site.administer("webhook.test", "shop", "named");
-    }
 
     await()
         .untilAsserted(
-            () ->
-                assertThat(site.administer("alarm.list").toString())
-                    .contains("webhook named in shop", "starling webhook attempts shop named")
-                    .doesNotContain("webhook-named"));
+            () -> {
+              webhook("resume shop named");
+              assertThat(site.administer("alarm.list").toString())
+                  .contains("webhook named in shop", "starling webhook attempts shop named")
+                  .doesNotContain("webhook-named");
+            });
     URI metrics =
         URI.create(
             "http://" + site.node.node().listeners().get("admin-http").getFirst() + "/metrics");
