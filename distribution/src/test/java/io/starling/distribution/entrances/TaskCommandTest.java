@@ -78,7 +78,8 @@ class TaskCommandTest extends TaskCluster {
             {"args":["printed"],"kwargs":{}}
             """);
     assertThat(run("task cancel shop " + id))
-        .isEqualTo("1 starling: the task has already completed\n");
+        .startsWith("1 ")
+        .contains("nothing was canceled, because the task has already completed");
   }
 
   @Test

@@ -104,7 +104,7 @@ final class TaskAdministration {
             .keywords(text("after"), flag("wait"))
             .showsPayloads()
             .at("GET /realms/{realm}/tasks/{id}/output"),
-        procedure("cancel", call -> new Request.Cancel(idOf(call), Caller.OPERATOR), text("id"))
+        AdminProcedure.ofRealm("realm.task.cancel", this::cancel, text("id"))
             .returns("Task")
             .tells("realm.task.canceled")
             .at("POST /realms/{realm}/tasks/{id}/cancel"),
@@ -123,6 +123,17 @@ final class TaskAdministration {
             .returns(STATUS_SHAPE + "[]")
             .inPagesBy("procedure")
             .at("GET /realms/{realm}/services/task_status"));
+  }
+
+  private @Nullable Object cancel(AdminCall call) {
+    Object task = ask(call.realm().uri(), new Request.Cancel(idOf(call), Caller.OPERATOR));
+    if (task instanceof Map<?, ?> view && view.get("state") instanceof String state) {
+      call.record("state", state);
+      if (!state.equals(Phase.CANCELED.label())) {
+        call.warn("nothing was canceled, because the task has already " + state);
+      }
+    }
+    return task;
   }
 
   private Object status(AdminCall call) {

@@ -188,12 +188,9 @@ public final class TaskCommand {
     }
     try (AdminOptions.Session session = admin.session()) {
       Map<?, ?> ended = object(session.call("realm.task.cancel", task.args(), Map.of()));
-      if (!"canceled".equals(ended.get("state"))) {
-        throw new CommandFailure("starling: the task has already " + ended.get("state"));
-      }
       admin.print(ended);
+      return "canceled".equals(ended.get("state")) ? ExitCode.DONE : ExitCode.FAILED;
     }
-    return ExitCode.DONE;
   }
 
   @Command(
