@@ -34,7 +34,7 @@ export function TracePage() {
     args: scope.args,
     // What is no number goes as it is, and the node says so.
     kwargs: {
-      uri: uri.replace(/\.$/, '.*'), // No URI ends with a dot, so this is a prefix.
+      uri,
       user,
       address,
       session: Number(session) || session,

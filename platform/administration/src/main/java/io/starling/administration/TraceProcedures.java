@@ -245,6 +245,9 @@ final class TraceProcedures {
         wanted.put(filter, value);
       }
     }
+    if (wanted.get("uri") instanceof String prefix && prefix.endsWith(".")) {
+      wanted.put("uri", prefix + "*");
+    }
     String realm = realm(call);
     if (realm != null) {
       wanted.put("realm", realm);

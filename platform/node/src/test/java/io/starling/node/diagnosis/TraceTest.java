@@ -200,7 +200,7 @@ class TraceTest {
   @Test
   void aBusyNodeTellsHowManyMessagesItLeavesOut() {
     WampClient ann = ann();
-    Queue<Map<?, ?>> seen = trace(one.administrator(), Map.of("uri", "com.shop.*"));
+    Queue<Map<?, ?>> seen = trace(one.administrator(), Map.of("uri", "com.shop."));
 
     await()
         .until(
