@@ -122,7 +122,7 @@ public final class AdminProcedures implements Services {
     this.executor = executor;
     this.sections = new RealmSections(context);
     this.guard = new LossGuard(directory, this::readersIn, () -> explainer);
-    UserProcedures users = new UserProcedures(context);
+    UserProcedures users = new UserProcedures(context, masterRealm);
     with(
         List.of(
             ofRealm("ping", _ -> "pong").returns("string"),

@@ -158,7 +158,7 @@ abstract class MemberProcedures<T> {
   }
 
   /** Adds what a document tells of. */
-  final Object add(AdminCall call, Map<String, @Nullable Object> document) {
+  Object add(AdminCall call, Map<String, @Nullable Object> document) {
     Realm realm = call.realm();
     T member = read(context.documents(call, realm), document);
     authorize(call, null, member);

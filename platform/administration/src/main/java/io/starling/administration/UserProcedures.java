@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** The procedures {@code starling.user.*}. */
 final class UserProcedures extends MemberProcedures<User> {
 
-  UserProcedures(AdminContext context) {
+  private final Uri masterRealm;
+
+  UserProcedures(AdminContext context, Uri masterRealm) {
     super(context, "user", "username", Views.USER_SHAPE);
+    this.masterRealm = masterRealm;
   }
 
   @Override
@@ -79,6 +82,19 @@ final class UserProcedures extends MemberProcedures<User> {
             .tells("user.updated")
             .at("DELETE " + user + "/aliases/{alias}"));
     return all;
+  }
+
+  /** Over WAMP, a name with a colon works. HTTP's Basic scheme ends the name at the colon. */
+  @Override
+  Object add(AdminCall call, Map<String, @Nullable Object> document) {
+    if (call.realm().uri().equals(masterRealm)
+        && document.get("username") instanceof String name
+        && name.contains(":")) {
+      call.warn(
+          "a name with a colon cannot log in to the console or over HTTP with a password; choose"
+              + " another name, or add an alias without a colon");
+    }
+    return super.add(call, document);
   }
 
   @Override

@@ -170,6 +170,18 @@ class HttpAdministrationTest {
   }
 
   @Test
+  void anAdministratorWithAColonIsWarnedAndLogsInByAnAlias() {
+    String user = "{\"username\": \"ops:ann\", \"password\": \"sesame\", \"aliases\": [\"ann\"]}";
+
+    HttpResponse<String> made = root.send("POST", "/realms/starling.master/users", user);
+
+    assertThat(made.headers().allValues("Starling-Warning")).anyMatch(it -> it.contains("colon"));
+    assertThat(
+            HttpAdmin.basic(node.listeners(), null, "ann", "sesame").tells("GET", "/session", null))
+        .contains("ops:ann");
+  }
+
+  @Test
   void warningsComeInHeadersAndMistakesAreRefused() {
     HttpResponse<String> made =
         root.send("POST", "/realms", "{\"uri\": \"com.shop\", \"_caf\u00e9\": 1}");
