@@ -36,6 +36,7 @@ public final class AdminCall {
   private final List<@Nullable Object> args;
   private final Set<String> remarks = new LinkedHashSet<>();
   private final Map<String, Object> recorded = new LinkedHashMap<>();
+  private List<Argument> declared = List.of();
   private boolean isPreview;
   private boolean hasRefusal;
   private Runnable audit = () -> {};
@@ -331,7 +332,12 @@ public final class AdminCall {
         : instantKeyword(name, Instant.ofEpochMilli(otherwise)).toEpochMilli();
   }
 
-  private static AdminException wrong(int index, String expected) {
-    return AdminException.invalid("argument " + index + ": expected " + expected);
+  void nameArguments(List<Argument> arguments) {
+    declared = arguments;
+  }
+
+  private AdminException wrong(int index, String expected) {
+    String name = index < declared.size() ? declared.get(index).name() + ": " : "";
+    return AdminException.invalid(name + "expected " + expected);
   }
 }

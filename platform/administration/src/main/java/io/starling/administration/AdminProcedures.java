@@ -396,6 +396,7 @@ public final class AdminProcedures implements Services {
     try {
       AdminCall admitted = admitted(named.procedure, call);
       named.procedure.checkSizes(admitted);
+      admitted.nameArguments(named.procedure.arguments());
       admitted.invokeWith(this);
       acting.begins(admitted);
       if (named.isAlias) {

@@ -239,9 +239,8 @@ final class RealmProcedures {
     }
     RealmDocuments read =
         RealmDocuments.read(
-            List.of(
-                new RealmDocuments.Document(
-                    said, RealmSettings.lenient(uri).withHistories(before.histories()))),
+            new RealmDocuments.Document(
+                said, RealmSettings.lenient(uri).withHistories(before.histories())),
             directory::realm,
             staying,
             new SecretPasswords(maker, namedSecrets));

@@ -172,7 +172,7 @@ final class RightsProcedures {
   private static Question question(AdminCall call) {
     String mistake = Permission.mistake(call.text(1));
     if (mistake != null) {
-      throw AdminException.invalid("argument 1: " + mistake);
+      throw AdminException.invalid("permission: " + mistake);
     }
     return new Question(call.text(1), Uri.of(call.text(2)), match(call));
   }
@@ -259,7 +259,7 @@ final class RightsProcedures {
   private static MatchPolicy match(AdminCall call) {
     MatchPolicy match = call.has(3) ? MatchPolicy.ofSubscription(call.text(3)) : MatchPolicy.EXACT;
     if (match == null) {
-      throw AdminException.invalid("argument 3: expected exact, prefix, wildcard or mqtt");
+      throw AdminException.invalid("match: expected exact, prefix, wildcard or mqtt");
     }
     return match;
   }

@@ -155,7 +155,7 @@ final class SourceProcedures {
     try {
       return Cidr.parseMasked(text);
     } catch (IllegalArgumentException e) {
-      throw AdminException.invalid("argument 1: '" + text + "' " + e.getMessage());
+      throw AdminException.invalid("cidr: '" + text + "' " + e.getMessage());
     }
   }
 
@@ -164,7 +164,7 @@ final class SourceProcedures {
    * first.
    */
   private Object match(AdminCall call) {
-    InetAddress address = call.has(1) ? address("argument 1", call.text(1)) : null;
+    InetAddress address = call.has(1) ? address("ip", call.text(1)) : null;
     return call.realm().effectiveSources(who(call)).stream()
         .filter(source -> address == null || source.covers(address))
         .sorted(Comparator.comparingInt(Source::exactness).reversed())

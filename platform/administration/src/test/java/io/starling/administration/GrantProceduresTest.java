@@ -51,8 +51,7 @@ class GrantProceduresTest extends AdminProceduresFixture {
     assertThat(map(admin("rbac.explain", "anonymous", "wamp.call", "com.news")))
         .containsEntry("outcome", "not_granted");
     assertThat(admin("rbac.explain", "ada", "wamp.call", "com.news", "fuzzy"))
-        .isEqualTo(
-            "wamp.error.invalid_argument: argument 3: expected exact, prefix, wildcard or mqtt");
+        .isEqualTo("wamp.error.invalid_argument: match: expected exact, prefix, wildcard or mqtt");
     assertThat(
             admin(
                 "grant.create",
@@ -130,7 +129,7 @@ class GrantProceduresTest extends AdminProceduresFixture {
     assertThat(admin("source.delete", "ada", "0.0.0.0/0", "ticket")).isEqualTo("done");
     assertThat(admin("source.match", "ada", "nowhere"))
         .asString()
-        .startsWith("wamp.error.invalid_argument: argument 1: 'nowhere' is not an address");
+        .startsWith("wamp.error.invalid_argument: ip: 'nowhere' is not an address");
   }
 
   @Test

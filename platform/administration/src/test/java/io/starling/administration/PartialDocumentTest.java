@@ -371,7 +371,7 @@ class PartialDocumentTest {
           for (boolean prune : List.of(false, true)) {
             assertThat(call("realm.apply", Map.of("prune", prune), document).answer())
                 .asString()
-                .startsWith("wamp.error.invalid_argument: [0]." + place + ": ");
+                .startsWith("wamp.error.invalid_argument: " + place + ": ");
           }
         });
   }

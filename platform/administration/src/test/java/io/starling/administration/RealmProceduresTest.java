@@ -87,7 +87,7 @@ class RealmProceduresTest extends AdminProceduresFixture {
     assertThat(master("realm.update", SHOP, Map.of("uri", "com.other")))
         .isEqualTo("wamp.error.invalid_argument: uri: cannot be changed");
     assertThat(master("realm.create", "com.x"))
-        .isEqualTo("wamp.error.invalid_argument: argument 0: expected a dict");
+        .isEqualTo("wamp.error.invalid_argument: realm: expected a dict");
   }
 
   @Test

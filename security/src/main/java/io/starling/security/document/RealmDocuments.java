@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,18 +86,20 @@ public final class RealmDocuments {
   }
 
   /**
-   * Reads documents of realms that may depend upon realms that are there already, and name users
-   * and groups that their own realm has already.
+   * Reads the document of one realm. It may depend upon realms that are there already, and name
+   * users and groups that the realm has already. Paths of problems begin with its keys.
    *
-   * @param stored finds the realms as they are now, including those that the documents replace
-   * @param present finds those that stay when the documents are applied
+   * @param stored finds the realms as they are now, including the one that the document replaces
+   * @param present finds those that stay when the document is applied
    */
   public static RealmDocuments read(
-      List<Document> documents,
+      Document document,
       Function<Uri, @Nullable Realm> stored,
       Function<Uri, @Nullable Realm> present,
       PasswordMaker maker) {
-    return read(documents, stored, present, maker, new Problems()).strict().valid();
+    Problems problems = new Problems();
+    Location top = problems.locate(document.document());
+    return read(List.of(document), _ -> top, stored, present, maker, problems).strict().valid();
   }
 
   /** Reads documents that were made of stored objects, even if nobody could write them any more. */
@@ -130,11 +133,21 @@ public final class RealmDocuments {
       Function<Uri, @Nullable Realm> present,
       PasswordMaker maker,
       Problems problems) {
+    Location all = problems.locate(documents.stream().map(Document::document).toList());
+    return read(documents, all::item, stored, present, maker, problems);
+  }
+
+  private static RealmDocuments read(
+      List<Document> documents,
+      IntFunction<Location> locations,
+      Function<Uri, @Nullable Realm> stored,
+      Function<Uri, @Nullable Realm> present,
+      PasswordMaker maker,
+      Problems problems) {
     List<RealmReading> readings = new ArrayList<>();
     Map<Uri, RealmReading> byUri = new HashMap<>();
-    Location all = problems.locate(documents.stream().map(Document::document).toList());
     for (int i = 0; i < documents.size(); i++) {
-      Location section = all.item(i);
+      Location section = locations.apply(i);
       RealmReading reading =
           new RealmReading(section, documents.get(i).routing(), present, problems.isStored());
       readings.add(reading);
@@ -149,7 +162,8 @@ public final class RealmDocuments {
       RealmContent realm = readings.get(i).content(uri -> dependency(uri, byUri, present), maker);
       if (realm != null) {
         realms.add(realm);
-        OpenTrust.missingKeys(all.item(i), realm.sources(), stored.apply(realm.definition().uri()))
+        OpenTrust.missingKeys(
+                locations.apply(i), realm.sources(), stored.apply(realm.definition().uri()))
             .forEach(key -> mistakes.add(new DocumentProblem(key.toString(), OpenTrust.MISSING)));
       }
     }

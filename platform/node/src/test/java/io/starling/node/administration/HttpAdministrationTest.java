@@ -188,7 +188,7 @@ class HttpAdministrationTest {
 
     assertThat(made.statusCode()).isEqualTo(201);
     assertThat(made.headers().allValues("Starling-Warning"))
-        .containsExactly("[0]._caf\\u00e9: unknown key, treated as a comment");
+        .containsExactly("_caf\\u00e9: unknown key, treated as a comment");
     assertThat(
             root.tells(
                 "POST", "/realms/com.shop/users", "{\"username\": \"ann\", \"enable\": false}"))
