@@ -55,6 +55,7 @@ final class FullyConfiguredNode implements AutoCloseable {
          "backup-schedule": {"every": "1d"}},
        "cluster": {"name": "test", "zone": "a", "secret": {"file": <cluster.txt>},
          "tls": {"certificate": <cluster.crt>, "key": <cluster.key>, "ca": <nodes.crt>}},
+       "metrics": {"procedures": [{"uri": "shop.order"}]},
        "outbound": {"trust": <outbound.crt>, "proxy": {"file": <proxy.txt>}},
        "agents": {"servers": {"one": {"url": "http://PARTNER/mcp", "realm": "shop",
          "token": {"file": <agent.txt>}, "headers": {"X-Key": {"file": <header.txt>}},
