@@ -110,7 +110,7 @@ export async function askTheNode(night) {
 
   for (const page of ['grants', 'sources']) {
     await night.go(`realms/realm1/${page}`);
-    await night.sees('anyone can join and do anything');
+    await night.sees('any client can do anything');
   }
   await inspect(night, 'open-realm');
 }

@@ -5,6 +5,7 @@ import { type Answer, ask, type Keywords, type Refusal, type Remedy } from '../a
 import { asRefusal, refresh } from '../load'
 import { useMay } from '../rights'
 import { labelOf, plain, sentence } from '../text'
+import { Advice } from './advice'
 import { Failure } from './page'
 
 /** A button that opens a dialog, for those who may do what it is for. */
@@ -188,7 +189,9 @@ export function Change<T>({
           <div class="note warning" role="status">
             <p>Done, with a warning:</p>
             {warnings.map((text) => (
-              <p key={text}>{text}</p>
+              <p key={text}>
+                <Advice text={text} />
+              </p>
             ))}
           </div>
         ) : (
@@ -200,7 +203,7 @@ export function Change<T>({
         {remedy ? (
           <div class="note warning" role="alert">
             <p>
-              <strong>Nothing was changed.</strong> {sentence(remedy.reason)}
+              <strong>That was refused.</strong> {sentence(remedy.reason)}
             </p>
             <button type="button" class={'force' in remedy ? 'danger' : ''} onClick={() => attempt(remedy)}>
               {'force' in remedy ? `${verb} anyway` : `${remedy.action}, and try again`}

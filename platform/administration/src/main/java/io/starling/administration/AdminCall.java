@@ -175,9 +175,9 @@ public final class AdminCall {
   void warnIfOpen(String rules) {
     if (!realm.isSecurityEnabled()) {
       warn(
-          "security is off in "
+          "the realm "
               + realm
-              + ", so anyone can join and do anything, whatever its "
+              + " has security disabled, so any client can do anything, whatever its "
               + rules
               + " are");
     }
