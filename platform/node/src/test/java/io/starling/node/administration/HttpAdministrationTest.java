@@ -171,7 +171,11 @@ class HttpAdministrationTest {
 
   @Test
   void anAdministratorWithAColonIsWarnedAndLogsInByAnAlias() {
-    String user = "{\"username\": \"ops:ann\", \"password\": \"sesame\", \"aliases\": [\"ann\"]}";
+    String user =
+        """
+        {"username": "ops:ann", "password": "sesame", "aliases": ["ann"],
+          "groups": ["administrators"]}
+        """;
 
     HttpResponse<String> made = root.send("POST", "/realms/starling.master/users", user);
 
