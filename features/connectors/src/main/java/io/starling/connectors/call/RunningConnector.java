@@ -277,7 +277,7 @@ public final class RunningConnector implements AutoCloseable {
 
   /** Returns a client whose failure opens no breaker of the connector, and raises no alarm. */
   Upstreams clientForTest() {
-    return client.forOperation();
+    return client.withOwnBreakers();
   }
 
   @Nullable AccessTokens tokens() {

@@ -148,6 +148,7 @@ public final class Upstreams implements AutoCloseable {
   private Upstreams(
       Upstreams shared,
       Map<EventLoop, Map<Upstream, IdleConnections>> idle,
+      Breakers connectionBreakers,
       Breakers breakers,
       LongAdder tooLong) {
     this.dialer = shared.dialer;
@@ -158,7 +159,7 @@ public final class Upstreams implements AutoCloseable {
     this.breakers = breakers;
     this.tooLong = tooLong;
     this.reuse = shared.reuse;
-    this.connectionBreakers = shared.connectionBreakers;
+    this.connectionBreakers = connectionBreakers;
   }
 
   /**
@@ -167,7 +168,14 @@ public final class Upstreams implements AutoCloseable {
    * appear only in its own {@link #lost}.
    */
   public Upstreams forOperation() {
-    return new Upstreams(this, idle, new Breakers(System::nanoTime), new LongAdder());
+    return new Upstreams(
+        this, idle, connectionBreakers, new Breakers(System::nanoTime), new LongAdder());
+  }
+
+  /** Returns a client that shares this client's connections, but none of its circuit breakers. */
+  public Upstreams withOwnBreakers() {
+    Breakers own = new Breakers(System::nanoTime);
+    return new Upstreams(this, idle, own, own, tooLong);
   }
 
   /**
@@ -176,7 +184,7 @@ public final class Upstreams implements AutoCloseable {
    * next request on that connection. The caller closes it.
    */
   public Upstreams withOwnConnections() {
-    return new Upstreams(this, new ConcurrentHashMap<>(), breakers, tooLong);
+    return new Upstreams(this, new ConcurrentHashMap<>(), connectionBreakers, breakers, tooLong);
   }
 
   /**
