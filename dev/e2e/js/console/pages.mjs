@@ -33,8 +33,11 @@ export async function inspect({ page, faults }, name) {
 }
 
 function tooWide() {
-  return [...globalThis.document.querySelectorAll('html, dialog, .table')]
-    .filter((element) => element.scrollWidth > element.clientWidth)
+  const { document } = globalThis;
+  // A table scrolls in its own box, so it does not widen the page.
+  const isCutOff = (table) => table.getBoundingClientRect().right > document.documentElement.clientWidth;
+  return [...document.querySelectorAll('html, dialog, table')]
+    .filter((element) => (element.tagName === 'TABLE' ? isCutOff(element) : element.scrollWidth > element.clientWidth))
     .map((element) => element.tagName);
 }
 

@@ -36,7 +36,12 @@ const columns = (realm: string): Column<ListedSession>[] => [
     cell: ({ joined_at }) =>
       joined_at === undefined ? '–' : <span title={time(joined_at)}>{age(joined_at)}</span>,
   },
-  { title: 'Groups', sort: 'authrole', isMinor: true, cell: groups },
+  {
+    title: 'Groups',
+    sort: 'authrole',
+    isMinor: true,
+    cell: (session) => <span class="words">{groups(session)}</span>,
+  },
   { title: 'Login', sort: 'authmethod', isMinor: true, cell: (session) => session.authmethod },
   { title: 'Session', sort: 'session', isMinor: true, cell: (session) => session.session },
 ]
