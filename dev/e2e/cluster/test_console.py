@@ -43,6 +43,6 @@ def test_console():
     with cluster() as environment:
         done = subprocess.run(
             ['node', '--no-deprecation', '--test', '--test-reporter=spec', TESTS],
-            env=os.environ | environment, capture_output=True, text=True, timeout=800)
+            env=os.environ | environment, capture_output=True, text=True, timeout=1200)
     print(done.stdout, done.stderr)
     assert done.returncode == 0, done.stdout[-6000:]

@@ -19,6 +19,11 @@ import { inspect } from './pages.mjs';
 import { followRemedies } from './remedies.mjs';
 import { browser, longStep, person, step } from './steps.mjs';
 import { repairTask } from './tasks.mjs';
+import {
+  browseLargeEvents, cancelTooLate, changeTheRealms, resumeAGoneWebhook, seePartialAnswers, storeOnAllNodes, traceAnAnonymousSession,
+  watchASessionLeave,
+} from './truth.mjs';
+import { followLoginLinks, keepAListsPage, keepArguments } from './views.mjs';
 
 const ORDERS = 'com.shop.orders';
 const billed = new Inbox();
@@ -107,7 +112,6 @@ step('the session that floods is found, watched and disconnected', async (t) => 
   await night.follow('See its messages');
   await night.sees('PUBLISH');
   await night.main.getByLabel('With payloads').check();
-  await night.press('Start again');
   await night.sees(`["${MARKUP}"]`);
   await night.main.getByRole('link', { name: MARKUP }).first().waitFor();
   await night.sees('PUBLISH');
@@ -299,6 +303,14 @@ step('a long list is paged, sorted and searched by the node', async () => {
   await night.sees('51 to 60');
 });
 
+step('the page of a list outlasts Back and a reload', () => keepAListsPage(night));
+
+step('Try it keeps its arguments in the address, except for secrets', () => keepArguments(night));
+
+step('a page drops a session that has left, and rows that it cannot load again', () => watchASessionLeave(night));
+
+step('the menu lists the current realms', () => changeTheRealms(night));
+
 step('each page fits, shows texts as texts, and passes the audit for people who cannot see it', async () => {
   const inRealm = [
     'sessions', 'registrations', 'subscriptions', 'histories', `histories/${ORDERS}`, 'consumers', 'consumers/billing', 'apis', 'apis/shop',
@@ -474,6 +486,20 @@ longStep('the master realm cannot be closed', () => keepTheMasterRealmOpen(night
 
 step('a refusal offers its remedy', () => followRemedies(night, till.session));
 
+longStep('a history of large events shows the newest, only its own, and none after it is cleared', () => browseLargeEvents(night, till.session));
+
+longStep('a task is opened by its short id, and a late cancellation says so', () => cancelTooLate(night, till.session));
+
+longStep('a webhook that a 410 has paused is resumed, and its last error has a time', () => resumeAGoneWebhook(night, till.session));
+
+longStep('an anonymous session links to no user, and a trace finds it by a prefix', () => traceAnAnonymousSession(night));
+
+longStep('a login link leaves the address bar on any host', followLoginLinks);
+
+longStep('events are stored on every node', storeOnAllNodes);
+
 longStep('a stopped node is not shown as ready, and a logout outlasts a reload', () => seeAStoppedNode(night));
+
+longStep('with a node down, partial answers say so, and missing replicas are not green', seePartialAnswers);
 
 longStep('without node c, two administrators edit one user, and delete a realm that has users', () => editTogetherWithoutANode(ADMINISTRATOR));
