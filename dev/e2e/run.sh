@@ -241,6 +241,10 @@ run_cluster() {
   run_several cluster
 }
 
+run_counterparts() {
+  run_several counterparts
+}
+
 run_faults() {
   run_several faults
 }

@@ -16,6 +16,7 @@ STARTED_BY = {
     'dev/e2e/js/accounts/recipe.test.mjs': ('dev/e2e/postgres/test_accounts_recipe.py', 'recipe.test.mjs'),
     'dev/e2e/js/accounts/server.test.mjs': ('dev/e2e/postgres/test_accounts_recipe.py', 'server.test.mjs'),
     'dev/e2e/js/console/console.test.mjs': ('dev/e2e/cluster/test_console.py', 'console.test.mjs'),
+    'dev/e2e/js/console/counterparts.test.mjs': ('dev/e2e/cluster/test_console_counterparts.py', 'counterparts.test.mjs'),
     'dev/e2e/js/console/outbox.test.mjs': ('dev/e2e/postgres/test_failed_rows.py', 'outbox.test.mjs'),
     'dev/e2e/js/openid/openid.test.mjs': ('dev/e2e/cluster/test_openid.py', 'openid.test.mjs'),
     'dev/e2e/frameworks/projects/javascript/jest/shop.test.js': ('dev/e2e/frameworks/test_javascript.py', 'jest'),

@@ -9,7 +9,7 @@ from runner.long.step import Smallest, Step
 # Both tables map a part to suites of dev/e2e/run.sh, with their expected minutes.
 SUITES = {
     'library-suites': {'wire': 4, 'js': 3, 'python': 3, 'java': 1, 'restart': 2, 'client-python': 2, 'client-typescript': 3, 'scenarios': 3},
-    'protocol-suites': {'mqtt': 3, 'mqtt-bridge': 7, 'rabbitmq': 2, 'postgres': 1, 'gateway': 1, 'graphql': 2, 'agents': 1},
+    'protocol-suites': {'mqtt': 3, 'mqtt-bridge': 7, 'rabbitmq': 2, 'postgres': 1, 'counterparts': 4, 'gateway': 1, 'graphql': 2, 'agents': 1},
     'manual-suites': {'pages': 10, 'cluster': 8, 'chart': 1},
     'fault-suites': {'faults': 10, 'network': 10},
     'container-suites': {'containers': 12, 'packages': 10, 'shipped': 6},
