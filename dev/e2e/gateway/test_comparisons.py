@@ -64,7 +64,9 @@ CASES = [
     Case('GET /same/caf%E9|x'),
     Case('GET /svc/items/'),
     Case('POST /svc/models/a:predict', {'Content-Type': 'application/json'}, '{ }'),
-    Case('PUT /set/a', {'Content-Type': 'text/csv', 'X-User': 'eve', 'X_User': 'eve', 'Authorization': 'Bearer a', 'Cookie': 'a=1'}, 'a,b'),
+    Case('PUT /set/a', {'Content-Type': 'text/csv', 'X-User': 'eve', 'X_User': 'eve', 'Authorization': 'Bearer a', 'Cookie': 'a=1'}, 'a,b',
+         # An action with its own headers does not pass on credentials.
+         {'request authorization': ('Bearer a', None), 'request cookie': ('a=1', None)}),
     Case('HEAD /same/a'),
     Case('DELETE /same/a', {'If-Match': '"1"'}),
     Case('OPTIONS /same/a'),

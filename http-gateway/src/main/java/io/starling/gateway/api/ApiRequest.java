@@ -466,7 +466,7 @@ final class ApiRequest {
             path,
             pattern.restOf(path),
             exchange.rawQuery(),
-            ProxyHeaders.of(exchange, operation),
+            ProxyHeaders.of(exchange, forward, operation.onResult()),
             octets);
     Upstreams.Request sent = Forwarding.request(forward, context, came);
     if (trace != null) {

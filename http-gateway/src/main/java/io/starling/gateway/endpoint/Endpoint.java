@@ -106,6 +106,7 @@ public record Endpoint(
     /**
      * Sends the request to an HTTP service. What is null goes as it came.
      *
+     * @param passed the credentials that the service gets even if the action has {@code headers}
      * @param dropped the headers with which clients log in, if the service must not get them
      * @param dropsBearerTicket whether a ticket that is sent as a bearer token is removed
      * @param dropsCookies whether cookies are removed in both directions
@@ -120,6 +121,7 @@ public record Endpoint(
         Expression connectTimeout,
         Expression timeout,
         Expression retries,
+        List<String> passed,
         List<String> dropped,
         boolean dropsBearerTicket,
         boolean dropsCookies)

@@ -112,7 +112,11 @@ public final class Forwarding {
     boolean isOfSameType =
         Objects.equals(
             sent.get(HttpHeaderNames.CONTENT_TYPE), came.get(HttpHeaderNames.CONTENT_TYPE));
-    return isOfSameType && BODY_OF_REQUEST.equals(forward.body()) ? null : forward.body();
+    return isOfSameType && passesBody(forward) ? null : forward.body();
+  }
+
+  static boolean passesBody(Action.Forward forward) {
+    return forward.body() == null || forward.body().equals(BODY_OF_REQUEST);
   }
 
   public static HttpMethod method(

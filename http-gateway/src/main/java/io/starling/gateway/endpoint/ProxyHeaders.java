@@ -1,5 +1,6 @@
 package io.starling.gateway.endpoint;
 
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -7,9 +8,10 @@ import io.netty.util.AsciiString;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.gateway.endpoint.Endpoint.Action;
-import io.starling.gateway.endpoint.Endpoint.Operation;
+import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.security.ticket.Tickets;
 import io.starling.transport.http.HttpExchange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,19 +52,75 @@ public final class ProxyHeaders {
   private static final List<String> CONDITIONAL =
       List.of("if-modified-since", "if-none-match", "if-range", "range");
 
+  private static final List<String> OF_PROXY =
+      List.of(
+          "forwarded",
+          "max-forwards",
+          "via",
+          "x-forwarded-for",
+          "x-forwarded-host",
+          "x-forwarded-proto",
+          "x-real-ip");
+
+  private static final List<String> OF_REQUEST_BODY =
+      List.of(
+          "content-disposition",
+          "content-encoding",
+          "content-language",
+          "content-range",
+          "content-type");
+
+  private static final List<String> OF_RESPONSE_BODY =
+      List.of(
+          "accept",
+          "accept-encoding",
+          "accept-language",
+          "if-match",
+          "if-modified-since",
+          "if-none-match",
+          "if-range",
+          "if-unmodified-since",
+          "range");
+
   private ProxyHeaders() {}
 
-  /** Returns a request's headers for the next hop, before the specification has changed them. */
-  public static HttpHeaders of(HttpExchange exchange, Operation operation) {
+  /** Returns a request's headers for the next hop, before the specification has set its own. */
+  public static HttpHeaders of(HttpExchange exchange, Action.Forward forward, Reply onResult) {
     HttpHeaders headers = withoutConnectionOptions(exchange.headers());
     exchange.setForwardingHeaders(headers);
+    int forwards = maxForwards(exchange);
+    if (forwards > 0) {
+      headers.setInt(HttpHeaderNames.MAX_FORWARDS, forwards - 1);
+    }
+    boolean passesResponse = Forwarding.isUntouched(onResult.body());
     boolean isRead =
         exchange.method().equals(HttpMethod.GET) || exchange.method().equals(HttpMethod.HEAD);
-    if (isRead && !Forwarding.isUntouched(operation.onResult().body())) {
+    if (isRead && !passesResponse) {
       CONDITIONAL.forEach(headers::remove);
     }
-    int forwards = maxForwards(exchange);
-    return forwards > 0 ? headers.setInt(HttpHeaderNames.MAX_FORWARDS, forwards - 1) : headers;
+    return forward.headers() == null || choosesAll(forward.headers())
+        ? headers
+        : kept(headers, forward, passesResponse);
+  }
+
+  /** Any header can be a credential, so an action with its own headers keeps only known ones. */
+  private static HttpHeaders kept(HttpHeaders all, Action.Forward forward, boolean passesResponse) {
+    List<String> names = new ArrayList<>(OF_PROXY);
+    names.addAll(forward.passed());
+    if (Forwarding.passesBody(forward)) {
+      names.addAll(OF_REQUEST_BODY);
+    }
+    if (passesResponse) {
+      names.addAll(OF_RESPONSE_BODY);
+    }
+    HttpHeaders kept = new DefaultHttpHeaders();
+    names.forEach(name -> kept.set(name, all.getAll(name)));
+    return kept;
+  }
+
+  /** An expression such as {@code request.headers |> without([a])} names all that are sent. */
+  private static boolean choosesAll(Expression headers) {
+    return !(headers instanceof Expression.Members) && headers.needs(ANY_HEADER);
   }
 
   /** Returns how often an OPTIONS request can still be forwarded; negative if there is no limit. */
@@ -99,25 +157,16 @@ public final class ProxyHeaders {
     return kept;
   }
 
-  /** An expression such as {@code request.headers |> without([a])} names all that are sent. */
   private static HttpHeaders specified(Expression said, Context context, HttpHeaders came) {
-    if (!(said instanceof Expression.Members) && said.needs(ANY_HEADER)) {
+    if (choosesAll(said)) {
       return Rendered.headers(said, withHeaders(context, came));
     }
     Object own = said.valueIn(context);
     HttpHeaders sent = came.copy();
     if (own instanceof Map<?, ?> values) {
-      // CGI and WSGI read an underscore as a hyphen, so X_User would be a second X-User.
-      List<String> names = values.keySet().stream().map(ProxyHeaders::hyphenated).toList();
-      came.names().stream()
-          .filter(name -> names.stream().anyMatch(hyphenated(name)::equalsIgnoreCase))
-          .forEach(sent::remove);
+      values.keySet().forEach(name -> sent.remove(String.valueOf(name)));
     }
     return sent.add(Rendered.headers(said, own));
-  }
-
-  private static String hyphenated(Object name) {
-    return name.toString().replace('_', '-');
   }
 
   private static Context withHeaders(Context context, HttpHeaders headers) {

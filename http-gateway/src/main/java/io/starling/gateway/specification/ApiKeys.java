@@ -212,13 +212,15 @@ public record ApiKeys(
               choices = {"pass", "drop", ""},
               doc =
                   "Whether the service gets the client's login. By default, it gets no password or"
-                      + " ticket that the gateway has checked.")
+                      + " ticket that the gateway has checked, and no login if `headers` is set.")
           String credentials,
       @Key(
               fallback = "\"\"",
               onlyFor = "forward",
               choices = {"pass", "drop", ""},
-              doc = "Whether cookies pass. By default, they do unless `credentials` is `drop`.")
+              doc =
+                  "Whether cookies pass. By default, they do unless `credentials` is `drop`. With"
+                      + " `headers`, the service gets them only if this is `pass`.")
           String cookies,
       Location at) {}
 

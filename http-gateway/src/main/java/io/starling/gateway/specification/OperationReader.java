@@ -24,6 +24,7 @@ import io.starling.router.port.UriPatterns;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
 import io.starling.wamp.message.ReceiverLists;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -196,21 +197,38 @@ final class OperationReader {
         checked(keys.timeouts().connectTimeout(), at.child("connect_timeout"), Forwarding::millis),
         checked(keys.timeouts().timeout(), at.child("timeout"), Forwarding::millis),
         checked(keys.timeouts().retries(), at.child("retries"), Forwarding::retries),
+        passedHeaders(keys),
         droppedHeaders(keys.credentials()),
         keys.credentials().isEmpty() && security instanceof Security.OAuth2,
         (keys.cookies().isEmpty() ? keys.credentials() : keys.cookies()).equals("drop"));
   }
 
+  private List<String> passedHeaders(ActionKeys keys) {
+    List<String> passed = new ArrayList<>();
+    if (keys.credentials().equals("pass")) {
+      passed.addAll(loginHeaders());
+    }
+    if (keys.cookies().equals("pass")) {
+      passed.add("cookie");
+    }
+    return List.copyOf(passed);
+  }
+
   /** By default, these are the headers whose password or ticket the gateway checks. */
   private List<String> droppedHeaders(String credentials) {
-    if (credentials.equals("pass")) {
-      return List.of();
+    if (!credentials.isEmpty()) {
+      return credentials.equals("drop") ? loginHeaders() : List.of();
     }
-    boolean dropsAll = credentials.equals("drop");
     if (security instanceof Security.ApiKey(String header)) {
-      return dropsAll ? List.of(header, "authorization") : List.of(header);
+      return List.of(header);
     }
-    return dropsAll || security instanceof Security.Basic ? List.of("authorization") : List.of();
+    return security instanceof Security.Basic ? loginHeaders() : List.of();
+  }
+
+  private List<String> loginHeaders() {
+    return security instanceof Security.ApiKey(String header)
+        ? List.of(header, "authorization")
+        : List.of("authorization");
   }
 
   private Expression orDefault(@Nullable Expression said, String name) {

@@ -7,6 +7,8 @@ import io.starling.testing.FullTier;
 import io.starling.transport.ProxySettings;
 import java.io.IOException;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,7 @@ class ProxyRulesTest {
           action:
             type: forward
             host: "URL"
-            headers: {x-user: ann, x-debug: null, x-forwarded-proto: https}
+            headers: {x-user: ann, x-real-ip: null, x-forwarded-proto: https}
       /edited:
         get:
           action:
@@ -42,6 +44,14 @@ class ProxyRulesTest {
       /read:
         get:
           action: {type: forward, host: "URL"}
+          response: {on_result: {body: {all: "{{action.result.body}}"}}}
+      /pass:
+        get: {action: {type: forward, host: "URL", headers: {}, credentials: pass, cookies: pass}}
+      /named:
+        get: {action: {type: forward, host: "URL", headers: {cookie: "{{request.headers.cookie}}"}}}
+      /own:
+        get:
+          action: {type: forward, host: "URL", headers: {x-user: ann}, body: text}
           response: {on_result: {body: {all: "{{action.result.body}}"}}}
       /secret:
         get: {action: {type: forward, host: "URL", headers: {x-token: k7Qz91xW22}}}
@@ -111,7 +121,7 @@ class ProxyRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/t/set", "/t/edited"})
-  void settingOneHeaderKeepsTheOthers(String path) throws IOException {
+  void settingOneHeaderKeepsTheContentType(String path) throws IOException {
     assertThat(received("GET " + path, "Content-Type: text/csv", "X-User: eve", "X-Debug: 1"))
         .containsEntry("content-type", "text/csv")
         .containsEntry("x-user", "ann")
@@ -120,10 +130,34 @@ class ProxyRulesTest {
 
   @Test
   void theSpecificationsHeadersWin() throws IOException {
-    assertThat(received("GET /t/set", "X_User: eve", "X_Other: 1"))
+    assertThat(received("GET /t/set", "X_User: eve"))
         .containsEntry("x-forwarded-proto", "https")
-        .containsKey("x_other")
-        .doesNotContainKey("x_user");
+        .doesNotContainKeys("x_user", "x-real-ip");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/t/set,",
+    "/t/pass, authorization cookie",
+    "/t/named, cookie",
+    "/t/edited, authorization cookie x-auth-token"
+  })
+  void anActionWithHeadersSendsOnlyTheCredentialsThatItAsksFor(
+      String path, @Nullable String expected) throws IOException {
+    Map<String, String> headers =
+        received("GET " + path, "Authorization: Bearer a", "Cookie: s=1", "X-Auth-Token: a");
+
+    assertThat(Stream.of("authorization", "cookie", "x-auth-token").filter(headers::containsKey))
+        .containsExactly(expected == null ? new String[0] : expected.split(" ", -1));
+  }
+
+  @Test
+  void headersAboutBodiesThatTheGatewayReplacesAreNotKept() throws IOException {
+    String[] headers = {"Content-Type: text/csv", "Accept: text/html", "If-Match: \"a\""};
+
+    assertThat(received("GET /t/set", headers)).containsKeys("content-type", "accept", "if-match");
+    assertThat(received("GET /t/own", headers))
+        .doesNotContainKeys("content-type", "accept", "if-match");
   }
 
   @ParameterizedTest
