@@ -99,7 +99,7 @@ final class DryRun {
               + " in the specification matches this request");
     }
     if (operation.action() instanceof Action.Forward forward) {
-      Forwarding.check(forward, target, request.headers, table, match.place());
+      Forwarding.check(forward, request.method, target, request.headers, table, match.place());
     }
     Endpoint endpoint = match.place().endpoint();
     Map<String, @Nullable Object> facts =

@@ -330,7 +330,8 @@ public final class HttpGateway implements AutoCloseable {
       return;
     }
     if (operation.action() instanceof Action.Forward forward) {
-      Forwarding.check(forward, target, exchange.headers(), specifications.table(), match.place());
+      Forwarding.check(
+          forward, method, target, exchange.headers(), specifications.table(), match.place());
     }
     boolean isForwarded = operation.action() instanceof Action.Forward;
     String mediaType =

@@ -71,6 +71,7 @@ public final class Forwarding {
    */
   public static void check(
       Action.Forward forward,
+      String method,
       Target target,
       HttpHeaders headers,
       PathTable table,
@@ -82,7 +83,7 @@ public final class Forwarding {
     if (!target.path().startsWith("/")) {
       throw ApiError.invalid("the path must start with a slash");
     }
-    if (UriText.readsPath(forward.path()) && table.isAmbiguous(target, place)) {
+    if (UriText.readsPath(forward.path()) && table.isAmbiguous(target, method, place)) {
       throw ApiError.invalid("the path is ambiguous: the service could take it for another route");
     }
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * A path that requests are matched with: {@code /users/:id/files/[...]}.
@@ -97,6 +98,14 @@ public record PathPattern(List<String> segments, List<String> names, boolean isO
       slash = path.indexOf('/', slash + 1);
     }
     return isOpen && slash >= 0 ? path.substring(slash + 1) : "";
+  }
+
+  /** Returns whether it ends with {@code [...]}, and matches a path's decoded segments. */
+  boolean covers(List<String> path) {
+    return isOpen
+        && segments.size() <= path.size()
+        && IntStream.range(0, segments.size())
+            .allMatch(i -> segments.get(i).equals(ANY) || segments.get(i).equals(path.get(i)));
   }
 
   /** Returns whether its first segment is a word. */

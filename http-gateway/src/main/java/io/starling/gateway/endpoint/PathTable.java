@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -147,18 +148,39 @@ public final class PathTable {
 
   /**
    * Returns whether a service could take a request's path for that of another route, and so serve
-   * it without that route's login. Many services, such as those of Express and ASP.NET, ignore
-   * case.
+   * it without that route's login or rules. Many services, such as those of Express and ASP.NET,
+   * ignore case.
    */
-  public boolean isAmbiguous(Target target, Place own) {
+  public boolean isAmbiguous(Target target, String method, Place own) {
     for (String reading : PathReadings.of(target.path())) {
       List<String> segments = Target.segments(reading, PathPattern.SEGMENTS_MAX + 1);
-      Match other = find(target.host(), new Search(target.scheme(), segments, true));
-      if (other != null && !other.place.endpoint.path().equals(own.endpoint.path())) {
-        return true;
+      for (boolean isLoose : List.of(false, true)) {
+        Match other = find(target.host(), new Search(target.scheme(), segments, isLoose));
+        if (other != null && bypasses(target, method, own.endpoint, other.place)) {
+          return true;
+        }
       }
     }
     return false;
+  }
+
+  /**
+   * A route is not bypassed if it would admit the client too, and either does the same with the
+   * request or is only the catch-all around the request's own route.
+   */
+  private static boolean bypasses(Target target, String method, Endpoint own, Place place) {
+    Endpoint other = place.endpoint;
+    if (other.path().equals(own.path())) {
+      return false;
+    }
+    boolean hasSameLogin =
+        other.realm().equals(own.realm()) && other.security().equals(own.security());
+    boolean admits =
+        other.schemes().contains(target.scheme())
+            && (hasSameLogin || other.security() instanceof Endpoint.Security.Open);
+    boolean doesTheSame =
+        Objects.equals(own.operations().get(method), other.operations().get(method));
+    return !admits || !(doesTheSame || place.pattern.covers(target.segments()));
   }
 
   /**

@@ -25,6 +25,15 @@ class ForwardedPathsTest {
       /svc/tls: {schemes: [https], get: {action: {type: static}}}
       /same/[...]: {get: {action: {type: forward, host: "URL"}}}
       /same/admin: LOCKED
+      /same/users/:name: {get: {action: {type: forward, host: "URL"}}}
+      /same/users/me: {get: {action: {type: forward, host: "URL"}}}
+      /same/orders: {get: {action: {type: forward, host: "URL", query_string: owner=ann}}}
+      /same/hidden/[...]: {get: {action: {type: static}}}
+      /same/staff: {security: {type: basic}, get: {action: {type: forward, host: "URL"}}}
+      /site/[...]: {get: {action: {type: static}}}
+      /site/:id: {get: {action: {type: forward, host: "URL", path: "{{request.bindings.id}}"}}}
+      /club/[...]: LOCKED
+      /club/:id: {get: {action: {type: forward, host: "URL"}}}
       /whole/[...]: {get: {action: {type: forward, host: "URL", path: '"/v2{{request.path}}"'}}}
       /meta/[...]:
         get: {action: {type: forward, host: "URL", path: '"/{{request.path_info}}/meta"'}}
@@ -71,6 +80,10 @@ class ForwardedPathsTest {
           /t/svc/administrator/..a /administrator/..a
           /t/%73vc/Items /Items
           /t/same/café/ /t/same/caf%C3%A9/
+          /t/same/users/a%2Fb /t/same/users/a%2Fb
+          /t/same/users/Me /t/same/users/Me
+          /t/same/Users//ann /t/same/Users//ann
+          /t/site/group%2Fproject /group%2Fproject
           /t/whole/a%2Fb/ /v2/t/whole/a%2Fb/
           /t/meta/a:b/ /a:b/meta
           /t/one/a%2Fb%3Fc /a%2Fb%3Fc
@@ -108,6 +121,10 @@ class ForwardedPathsTest {
         "/t/svc/%252e%252e/outside",
         "/t/same/..\\outside",
         "/t/same/admin%2F",
+        "/t/same/Orders",
+        "/t/same/hidden%2Fa",
+        "/t/same/Staff",
+        "/t/club/a%2Fb",
         "/t/one/admin%2Fusers",
         "/t/one/..%2Foutside",
         "xt/same/a"
