@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -204,6 +205,26 @@ class AccessLogTest {
                   .isEqualTo(5_002 - (Logging.droppedLines() - dropped));
             });
     assertThat(Logging.recent().text()).contains("a warning").doesNotContain("filler");
+  }
+
+  /** A node whose disk has stalled halts right after it has logged why. */
+  @Test
+  void anErrorIsWrittenBeforeItsCallReturns() throws Exception {
+    FutureTask<String> logged =
+        new FutureTask<>(
+            () -> {
+              LoggerFactory.getLogger(AccessLogTest.class).error("last words");
+              return LOG.toString(UTF_8);
+            });
+    READER.acquireUninterruptibly();
+    try {
+      Thread logging = Thread.ofPlatform().start(logged);
+      await().until(() -> logging.getState() != Thread.State.RUNNABLE);
+    } finally {
+      READER.release();
+    }
+
+    assertThat(logged.get()).contains("last words");
   }
 
   private static void log(LogSettings.Level level, boolean access) {

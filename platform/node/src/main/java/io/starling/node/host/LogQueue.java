@@ -1,6 +1,7 @@
 package io.starling.node.host;
 
 import ch.qos.logback.classic.AsyncAppender;
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
@@ -9,8 +10,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the log on its own thread while the access log is on. All lines take this way: once access
- * lines have filled a slow output, any other line would block its event loop too.
+ * Writes the log on its own thread while the access log is on. Other lines take this way too: once
+ * access lines have filled a slow output, any line would block its event loop. Only errors are
+ * written at once, because the process may halt right after one.
  *
  * <p>Access lines are dropped first, so a fifth of the queue is left for the other lines.
  *
@@ -27,9 +29,11 @@ final class LogQueue extends AsyncAppender {
             new Thread(() -> ((LoggerContext) LoggerFactory.getILoggerFactory()).stop()));
   }
 
+  private final Appender<ILoggingEvent> output;
   private final LongAdder dropped;
 
   LogQueue(Appender<ILoggingEvent> output, LongAdder dropped) {
+    this.output = output;
     this.dropped = dropped;
     setContext(output.getContext());
     setName("log");
@@ -37,6 +41,15 @@ final class LogQueue extends AsyncAppender {
     setDiscardingThreshold(LINES_MAX / 5);
     setNeverBlock(true);
     addAppender(output);
+  }
+
+  @Override
+  protected void append(ILoggingEvent event) {
+    if (event.getLevel().isGreaterOrEqual(Level.ERROR)) {
+      output.doAppend(event);
+    } else {
+      super.append(event);
+    }
   }
 
   /** Logback asks this only while the queue is above the threshold. */
