@@ -31,8 +31,8 @@ final class Allowance {
   private final LocalRealm realm;
   private final Loop loop;
 
-  /** What is counted; null while nothing is limited. */
-  private @Nullable SessionQuota quota;
+  /** What is counted; null while nothing is limited. Other threads only test it for null. */
+  private volatile @Nullable SessionQuota quota;
 
   /** What it has taken of the loop's {@link RoutingShare}. */
   private long memory;
@@ -223,6 +223,11 @@ final class Allowance {
   /** Counts a message; returns the limit that it is over, or null. */
   @Nullable LimitExceeded take(long payload) {
     return quota == null ? null : quota.take(payload);
+  }
+
+  /** See {@link SessionHandle#hasQuota}. */
+  boolean hasQuota() {
+    return quota != null;
   }
 
   /** See {@link SessionHandle#admitRequest}. */

@@ -86,6 +86,11 @@ public final class SessionHandle {
     session.postponeExpiry(time.toNanos());
   }
 
+  /** Returns whether {@link #admitRequest} can refuse anything; from any thread. */
+  public boolean hasQuota() {
+    return session.allowance().hasQuota();
+  }
+
   /**
    * Counts a request that the adapter serves itself as one message without a payload.
    *

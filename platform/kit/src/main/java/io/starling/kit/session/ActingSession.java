@@ -89,6 +89,7 @@ public final class ActingSession {
   private volatile Map<String, Object> welcome = Map.of();
   private volatile String clientId = "";
   private volatile long id;
+  private volatile @Nullable SessionHandle handle;
   private long used;
   private volatile long ends;
   private final Watches watches = new Watches(this::answered);
@@ -225,6 +226,10 @@ public final class ActingSession {
    * @return fails with {@link ApiError} if the request must be refused
    */
   public CompletableFuture<?> admit() {
+    SessionHandle joined = handle;
+    if (joined != null && !joined.hasQuota() && isOpen()) { // Saves the hop to its loop.
+      return CompletableFuture.completedFuture(null);
+    }
     CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
     request(
         outcome,
@@ -453,7 +458,7 @@ public final class ActingSession {
     id = message.session();
     used = System.nanoTime();
     long life = (needsGrace ? GRACE : credential.timeLeft(times.life())).toNanos();
-    SessionHandle handle = local.client().handle();
+    handle = local.client().handle();
     ends = used + (handle == null ? life : Math.min(life, handle.leftAt(used)));
     if (handle != null) {
       handle.postponeExpiry(FINISHING);
