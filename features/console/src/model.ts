@@ -1073,7 +1073,6 @@ export type ErrorBody = {
 }
 
 export type EventPage = {
-  cut: number
   events: StoredEvent[]
   missed: number
   more: boolean

@@ -44,7 +44,7 @@ public final class ReadProcedure {
   private static final String PAGE_SHAPE =
       """
       EventPage {
-        position: string, more: boolean, missed: integer, cut: integer,
+        position: string, more: boolean, missed: integer,
         events: StoredEvent {time: instant, publication: integer, topic: string, ...Payload}[]
       }
       """;
@@ -67,7 +67,13 @@ public final class ReadProcedure {
   public AdminProcedure declaration() {
     return AdminProcedure.ofRealm("history.read", this::limited, text("topic"))
         .returns(PAGE_SHAPE)
-        .keywords(text("match"), text("after"), number("last"), number("limit"), flag("wait"))
+        .keywords(
+            text("match"),
+            text("after"),
+            number("last"),
+            number("limit"),
+            flag("wait"),
+            flag("one_page"))
         .showsPayloads()
         .audited("history.read")
         .at("GET /realms/{realm}/events/{topic}");
@@ -94,7 +100,13 @@ public final class ReadProcedure {
     long limit = Math.min(call.numberKeyword("limit", EVENTS_MAX), EVENTS_MAX);
     long bytesMax = Math.min(PAGE_BYTES, call.call().answerSizeMax() / 4);
     long last = call.numberKeyword("last", 0);
-    long newest = last <= limit ? last : 0; // A larger number is read in several pages.
+    boolean isOnePage = call.flagKeyword("one_page");
+    if (isOnePage) {
+      if (last == 0) {
+        throw AdminException.invalid("'one_page' needs 'last'");
+      }
+      last = Math.min(last, limit);
+    }
     try (Scan scan = new Scan(router.get(), topic, start(call, topic, last, now));
         ValueMemory.Share memory = values.openAdministration(call.call().realm())) {
       EventView view = new EventView(memory, call.call().answerSizeMax() / 2);
@@ -104,7 +116,7 @@ public final class ReadProcedure {
       PlacedEvent next = scan.peek(call.flagKeyword("wait") ? WAIT : Duration.ZERO);
       while (next != null && events.size() < limit) {
         bytes += view.cost(next);
-        while (bytes > bytesMax && !events.isEmpty() && cut + events.size() < newest) {
+        while (isOnePage && bytes > bytesMax && !events.isEmpty() && cut + events.size() < last) {
           bytes -= view.cost(events.remove());
           cut++;
         }
@@ -125,7 +137,6 @@ public final class ReadProcedure {
       page.put("position", scan.place().text());
       page.put("more", next != null);
       page.put("missed", scan.missed());
-      page.put("cut", cut);
       call.continuesAfter(next == null ? null : page.get("position"));
       return page;
     }

@@ -72,16 +72,30 @@ class HistoryReadTest {
   }
 
   @Test
-  void aPageOfTheLastEventsThatIsTooLargeKeepsTheNewest() {
+  void aReaderThatFollowsMoreGetsAllOfTheLastEvents() {
+    IntStream.range(0, 7).forEach(i -> node.publish("com.shop.more", i + "x".repeat(200_000)));
+
+    try (WampClient client = connectRoot()) {
+      CallRequest read = CallRequest.to("starling.history.read").withArgs("shop", "com.shop.more");
+      CallResult result = client.call(read.withKwargs(Map.of("last", 5))).join();
+
+      assertThat(result.value().toString().replace("x", ""))
+          .containsSubsequence("args=[2]", "args=[3]")
+          .contains("more=true");
+    }
+  }
+
+  @Test
+  void aSinglePageOfTheLastEventsThatIsTooLargeKeepsTheNewest() {
     IntStream.range(0, 7).forEach(i -> node.publish("com.shop.cut", i + "x".repeat(200_000)));
 
     try (WampClient client = connectRoot()) {
       CallRequest read = CallRequest.to("starling.history.read").withArgs("shop", "com.shop.cut");
-      CallResult result = client.call(read.withKwargs(Map.of("last", 5))).join();
+      CallResult result = client.call(read.withKwargs(Map.of("last", 5, "one_page", true))).join();
 
       assertThat(result.value().toString().replace("x", ""))
           .containsSubsequence("args=[5]", "args=[6]")
-          .contains("more=false", "cut=3");
+          .contains("more=false");
       assertThat(result.kwargs().toString()).contains("only the newest 2 of 5 events");
     }
   }

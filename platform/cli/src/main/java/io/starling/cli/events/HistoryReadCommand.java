@@ -56,10 +56,7 @@ final class HistoryReadCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try (AdminOptions.Session session = admin.session()) {
-      // A page of one event starts with the oldest of the last events, however large they are.
-      Long limit = last == null ? null : 1L;
-      Map<?, ?> page =
-          print(session, AdminOptions.given("after", after, "last", last, "limit", limit));
+      Map<?, ?> page = print(session, AdminOptions.given("after", after, "last", last));
       while ((follow || Boolean.TRUE.equals(page.get("more"))) && !terminal.isUnread()) {
         page = print(session, AdminOptions.given("after", page.get("position"), "wait", follow));
       }

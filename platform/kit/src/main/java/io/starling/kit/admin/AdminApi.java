@@ -477,7 +477,7 @@ public final class AdminApi {
   private static String link(Request request, Route.Asked asked, Object next) {
     Map<String, @Nullable Object> keywords = new LinkedHashMap<>(asked.kwargs());
     keywords.remove(Pages.PAGED);
-    keywords.remove("last"); // Another way to say where the first page starts.
+    keywords.keySet().removeAll(List.of("last", "one_page")); // They select only the first page.
     keywords.put("after", next);
     return "<" + request.rawPath() + "?" + QueryValues.write(keywords) + ">; rel=\"next\"";
   }
