@@ -74,7 +74,7 @@ export function Grants({ realm }: { realm: string }) {
       <List
         of="grants"
         columns={columns(realm)}
-        load={(part) => call('grant.list', [realm], { ...part })}
+        load={(part) => call('grant.list', [realm], { ...part, paged: true })}
         empty="This realm has no grants."
       />
     </>

@@ -82,7 +82,7 @@ export function Sources({ realm }: { realm: string }) {
             ),
           },
         ]}
-        load={(part) => call('source.list', [realm], { ...part })}
+        load={(part) => call('source.list', [realm], { ...part, paged: true })}
         empty="This realm has no sources."
       />
     </>

@@ -71,6 +71,19 @@ class GuardedEditsTest extends RealmPerTest {
     }
   }
 
+  /** Autobahn returns a result with keywords as another type than a plain list. */
+  @Test
+  void onlyAPagedListWarnsOfAnOpenRealm() {
+    call("realm.security.disable", Map.of());
+
+    for (String list : List.of("starling.grant.list", "starling.source.list")) {
+      CallRequest plain = CallRequest.to(list).withArgs(realm);
+      assertThat(root.call(plain).join().kwargs()).isEmpty();
+      assertThat(root.call(plain.withKwargs(Map.of("paged", true))).join().kwargs().toString())
+          .contains("has security disabled");
+    }
+  }
+
   private WampException refusal(String procedure, Map<String, ?> keywords, Object... args) {
     Throwable failure = catchThrowable(() -> call(procedure, keywords, args));
     assertThat(failure).as(procedure).hasCauseInstanceOf(WampException.class);

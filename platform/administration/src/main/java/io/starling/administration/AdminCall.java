@@ -171,9 +171,12 @@ public final class AdminCall {
     remark(List.of(warning));
   }
 
-  /** Warns that the realm's grants or sources restrict nothing, if its security is off. */
+  /**
+   * Warns that the realm's grants or sources restrict nothing, if its security is off. Only a
+   * caller that pages expects keywords with a list.
+   */
   void warnIfOpen(String rules) {
-    if (!realm.isSecurityEnabled()) {
+    if (!realm.isSecurityEnabled() && flagKeyword(Pages.PAGED)) {
       warn(
           "the realm "
               + realm
