@@ -71,8 +71,7 @@ final class SourceProcedures {
 
   private Object add(AdminCall call) {
     List<Source> added = context.documents(call, call.realm()).sources(call.dict(0));
-    call.about(
-        added.stream().map(it -> it.who().toString()).distinct().collect(Collectors.joining(", ")));
+    call.about(added.stream().map(Source::username).distinct().collect(Collectors.joining(", ")));
     if (added.stream().anyMatch(source -> source.authenticator() != null)
         && !call.call().realm().equals(masterRealm)) {
       throw new AdminException(
@@ -89,7 +88,7 @@ final class SourceProcedures {
             Precondition.check(
                 call,
                 "source",
-                "for " + source.who() + " by " + source.method().wireName(),
+                "for " + source.username() + " by " + source.method().wireName(),
                 existed);
             all.add(source);
           }

@@ -10,7 +10,6 @@ import io.starling.security.model.Group;
 import io.starling.security.model.ListenerLogin;
 import io.starling.security.model.OAuth;
 import io.starling.security.model.RealmDefinition;
-import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
 import io.starling.settings.binding.Spelling;
@@ -177,9 +176,7 @@ public final class ObjectForms {
   /** Returns a source. */
   public static Map<String, Object> source(Source source) {
     Map<String, Object> form = new LinkedHashMap<>();
-    form.put(
-        "usernames",
-        List.of(source.who() instanceof Role.OfUser(String name) ? name : source.who().toString()));
+    form.put("usernames", List.of(source.username()));
     form.put("authmethod", source.method().wireName());
     Cidr network = source.network();
     putIfSaid(form, "cidr", network == null ? null : network.toString());

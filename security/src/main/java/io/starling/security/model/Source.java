@@ -41,6 +41,13 @@ public record Source(
     return new Place(who, network, method, login == null ? null : login.endpoint());
   }
 
+  /**
+   * Returns whom it admits as documents write it: a user's name, {@code all} or {@code anonymous}.
+   */
+  public String username() {
+    return who instanceof Role.OfUser(String name) ? name : who.toString();
+  }
+
   /** Returns a source for all addresses. */
   public static Source everywhere(Role who, AuthMethod method) {
     return new Source(who, null, method, Map.of());
