@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -228,6 +229,37 @@ class AuditEntriesTest {
       shop.root.call(call.withKwargs(Map.of("user", "one"))).join();
 
       assertThat(latest(shop, "try.call").get("error")).isEqualTo("wamp.error.no_such_procedure");
+    }
+  }
+
+  @Test
+  void aSourceIsNamedAsItsDeletionNamesIt() {
+    try (Shop shop = new Shop(node)) {
+      Map<String, ?> source = Map.of("usernames", List.of("one"), "authmethod", "ticket");
+      shop.root.call("starling.source.add", "shop", source).join();
+
+      assertThat(latest(shop, "source.add").get("object")).isEqualTo("one");
+    }
+  }
+
+  /** The id is the only secret of an anonymous client's task. */
+  @Test
+  void onlyTheMasterRealmHearsTheIdOfARepairedTask() {
+    try (Shop shop = new Shop(node)) {
+      CompletableFuture<List<?>> inMaster = new CompletableFuture<>();
+      CompletableFuture<List<?>> inShop = new CompletableFuture<>();
+      shop.root
+          .subscribe("starling.realm.task.canceled", it -> inMaster.complete(it.args()))
+          .join();
+      for (String topic : List.of("starling.realm.task.canceled", "starling.group.deleted")) {
+        shop.other.subscribe(topic, it -> inShop.complete(it.args())).join();
+      }
+
+      shop.root.call("starling.realm.task.cancel", "shop", shop.task).join();
+      assertThat(inMaster.join()).isEqualTo(List.of("shop", shop.task));
+      shop.root.call("starling.group.delete", "shop", "staff").join();
+
+      assertThat(inShop.join()).isEqualTo(List.of("shop", "staff"));
     }
   }
 

@@ -40,7 +40,8 @@ public final class ActEvents implements AdminAct.Witness {
   }
 
   private void tell(AdminAct act, String topic) {
-    boolean isOfRealm = topic.startsWith("realm.") && !topic.startsWith("realm.task.");
+    boolean isOfTasks = topic.startsWith("realm.task.");
+    boolean isOfRealm = topic.startsWith("realm.") && !isOfTasks;
     boolean hasObject = !act.object().isEmpty();
     Uri about = isOfRealm && hasObject ? Uri.of(act.object()) : act.realm();
     List<String> args =
@@ -50,7 +51,8 @@ public final class ActEvents implements AdminAct.Witness {
     kwargs.put("authid", act.call().principal().authid());
     kwargs.put("session", act.call().session());
     publish(masterRealm, topic, args, kwargs);
-    if (!about.equals(masterRealm)) {
+    // The id is the only secret of an anonymous client's task.
+    if (!about.equals(masterRealm) && !isOfTasks) {
       publish(about, topic, args, kwargs);
     }
   }
