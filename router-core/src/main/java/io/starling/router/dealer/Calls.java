@@ -163,7 +163,10 @@ final class Calls {
     } else {
       if (call.callee != null && timeouts.isAboutToExpire(call)) {
         // The caller's own timer has won the race, and the callee is just as slow.
-        invocationEnded(call, WampUris.TIMEOUT);
+        PolicyCall policy = call.policy();
+        if (policy != null) {
+          policies().canceledAtDeadline(policy);
+        }
         breakers.timedOut(call);
       }
       finish(call, WampUris.CANCELED, "cancelled by the caller");

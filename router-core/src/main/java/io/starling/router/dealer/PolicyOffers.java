@@ -456,7 +456,7 @@ final class PolicyOffers extends Timer {
   /** Counts a callee's final answer or its loss, before the call ends or moves. */
   void invocationEnded(PolicyCall state, @Nullable Uri error) {
     Callee callee = state.offeredTo;
-    outcomes.ended(state, error);
+    outcomes.ended(state, error, loop.now());
     if (callee != null && error == null && gates.isPaused(callee)) {
       loop.post(loop, () -> gates.probe(callee), 0);
     }
@@ -478,12 +478,19 @@ final class PolicyOffers extends Timer {
   /** Handles the call's own timeout. Returns whether the call was waiting, and has now ended. */
   boolean timedOut(PolicyCall state) {
     if (state.queue == null) {
-      outcomes.ended(state, WampUris.TIMEOUT);
+      outcomes.ended(state, WampUris.TIMEOUT, loop.now());
       return false;
     }
     state.counts.add(Event.EXPIRED);
     fail(state, WampUris.TIMEOUT, "no callee took the call within its time limit");
     return true;
+  }
+
+  /**
+   * Counts the timeout that was about to happen, so that a timeout of {@code min_timeout} counts.
+   */
+  void canceledAtDeadline(PolicyCall state) {
+    outcomes.ended(state, WampUris.TIMEOUT, state.call.extras().deadlineNanos());
   }
 
   void waitedTooLong(PolicyCall state) {

@@ -47,13 +47,13 @@ final class PolicyOutcomes {
    *
    * @param error null for a result
    */
-  void ended(PolicyCall state, @Nullable Uri error) {
+  void ended(PolicyCall state, @Nullable Uri error, long endNanos) {
     Callee callee = state.offeredTo;
     if (callee == null) {
       return;
     }
     state.offeredTo = null;
-    long nanos = loop.now() - state.offeredAt;
+    long nanos = endNanos - state.offeredAt;
     state.counts.addInvocation(state.variant, error == null, nanos);
     Ejection rule = state.policy.ejection();
     if (rule == null) {

@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shares, error rates and throughput that call policies give, in virtual time. */
 class PolicyTrafficTest {
@@ -282,6 +284,22 @@ class PolicyTrafficTest {
     all.getFirst().workMillis = 100;
     rig.run(500, () -> callEach(callers, 1, 20));
     assertThat(rig.count(Event.EJECTED)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 1", "198, 0"})
+  void aCancellationAtTheDeadlineCountsLikeTheTimeout(long timeoutMillis, long ejections) {
+    ejection = EJECTION;
+    load();
+    services(2, "service", "", 0).getFirst().workMillis = 60_000;
+    Caller caller = callers(1).getFirst();
+    for (int request = 1; request <= 12; request++) {
+      caller.call(timeoutMillis);
+      rig.run(190);
+      rig.cluster.pass(Duration.ofMillis(5));
+      caller.client.sendJson("[49, %d, {}]".formatted(request));
+    }
+    assertThat(rig.count(Event.EJECTED)).isEqualTo(ejections);
   }
 
   @Test
