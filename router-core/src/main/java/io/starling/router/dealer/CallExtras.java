@@ -44,6 +44,9 @@ final class CallExtras extends Timer {
   /** Set if the call has a policy. */
   @Nullable PolicyCall policy;
 
+  /** Replaces {@link #policy} once a split has passed the call to a connector. */
+  @Nullable PolicyCall leftPolicy;
+
   /** Set if the realm imitates Bondy. */
   @Nullable BondyCall bondy;
 

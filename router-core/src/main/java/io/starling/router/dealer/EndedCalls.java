@@ -78,12 +78,24 @@ final class EndedCalls {
     times.add(outcome, ofCallee, time - ofCallee);
     if (call.callee != null) {
       addToCaller(call, outcome, time);
+    } else {
+      addToSplit(call, outcome);
     }
     if (measured.isSelected(call.procedure)) {
       addToProcedure(call, outcome, time);
     }
     if (loop.slowCalls().isSlow(time)) {
       tell(call, time, ofCallee);
+    }
+  }
+
+  /** Counts a connector's call for the label value whose share it was. */
+  private void addToSplit(PendingCall call, Outcome outcome) {
+    CallExtras extras = call.extrasIfAny();
+    PolicyCall state = extras == null ? null : extras.leftPolicy;
+    if (state != null) {
+      long nanos = loop.now() - state.offeredAt;
+      state.counts.addInvocation(state.variant, outcome == Outcome.RESULT, nanos);
     }
   }
 

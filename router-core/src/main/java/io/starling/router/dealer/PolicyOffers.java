@@ -121,11 +121,13 @@ final class PolicyOffers extends Timer {
     return choice.candidates(state, procedures.match(state.call.procedure));
   }
 
-  /** The call leaves its policy, because a connector has its own limits, retries and counts. */
+  /** The call leaves its policy, because a connector has its own limits and retries. */
   private void passToConnector(PolicyCall state, Payload payload) {
     PendingCall call = state.call;
     callEnded(state);
+    state.offeredAt = loop.now();
     call.extras().policy = null;
+    call.extras().leftPolicy = state;
     calls.timeouts().resume(call);
     calls.answerItself(call, new Call(call.request, call.options, call.procedure, payload));
   }

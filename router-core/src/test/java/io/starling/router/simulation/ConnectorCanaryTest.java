@@ -92,6 +92,20 @@ class ConnectorCanaryTest {
   }
 
   @Test
+  void theConnectorsCallsCountForTheLabelValueThatItServes() {
+    Service canary = rig.service(0, "service-v2", "");
+    giveCanary(50);
+    call(10);
+    assertThat(List.of(canary.served, byConnector)).noneMatch(List::isEmpty);
+    assertThat(results("rest")).isEqualTo(byConnector.size());
+    assertThat(results("v2")).isEqualTo(canary.served.size());
+  }
+
+  private long results(String value) {
+    return rig.counts().stream().mapToLong(it -> it.variants().get(value).results().sum()).sum();
+  }
+
+  @Test
   void withoutASplitARegistrationTakesOver() {
     Service service = rig.service(0, "service-v2", "");
     idempotent = true;
