@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
+import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.distribution.cli.AllCommands;
@@ -11,9 +13,13 @@ import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -64,6 +70,17 @@ class TenantsTest {
         - id: shop-{realm}
           host: "{realm}.example.com"
           versions: {1: {base_path: "/{realm}", paths: {/a: {get: {action: {type: static}}}}}}
+      """;
+  private static final String JOBS =
+      """
+      uri: jobs
+      prototype_uri: tenant
+      users: [{username: service, password: {secret: service}, meta: {labels: {version: v2}}}]
+      grants: [{roles: all, permissions: [wamp.call, wamp.publish], uri: shop.work}]
+      event_history: [{uri: shop.work, durable: true}]
+      connectors: [{name: backend, base_url: "http://127.0.0.1:%d", procedures: [{uri: shop.work}]}]
+      policies:
+        - {name: p, uri: shop.work, durable: true, split: {label: version, weights: {rest: 1, v2: 1}}}
       """;
 
   private Path folder;
@@ -196,6 +213,45 @@ class TenantsTest {
     done("connector pause stark backend");
     split(95, 5);
     assertThat(done(why)).contains("version=v2 gets 100.0%").doesNotContain("connector");
+  }
+
+  @Test
+  void tasksAndConsumersFollowACanary() throws IOException {
+    AtomicInteger byConnector = new AtomicInteger();
+    AtomicInteger byCanary = new AtomicInteger();
+    HttpServer rest = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    rest.createContext(
+        "/",
+        exchange -> {
+          byConnector.incrementAndGet();
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    rest.start();
+    try {
+      done("apply " + write("jobs.yaml", JOBS.formatted(rest.getAddress().getPort())));
+      WampClient service = node.join("jobs", service(PASSWORD));
+      service.register("shop.work", _ -> byCanary.incrementAndGet()).join();
+      done("consumer create jobs billing shop.work shop.work");
+      List<Runnable> kindsOfJobs =
+          List.of(
+              () -> service.publish(PublishRequest.to("shop.work").withAcknowledge()).join(),
+              () -> service.call("starling.task.start", "shop.work").join());
+      for (Runnable startJob : kindsOfJobs) {
+        byConnector.set(0);
+        byCanary.set(0);
+        IntStream.range(0, 25).forEach(_ -> startJob.run());
+        await().until(() -> byConnector.get() + byCanary.get() == 25);
+        assertThat(byCanary).hasValueBetween(1, 24);
+      }
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(done("policy status jobs --json"))
+                      .contains("\"results\":50,\"errors\":0"));
+    } finally {
+      rest.stop(0);
+    }
   }
 
   private void split(int rest, int canary) throws IOException {
