@@ -381,7 +381,9 @@
   steps:
     - peer.register: {handle: hang, procedure: app.guarded.$play, behavior: hang}
     - connect: {}
-    - client.call: {procedure: app.guarded.$play, args: [1], timeout: 0.3, until: {error: {uri: wamp.error.unavailable, dispatched: 'no'}}}
+    # Each call arrives half a second late, so a client that cancels at its own deadline never opens the breaker.
+    - fault: throttle
+    - client.call: {procedure: app.guarded.$play, padding: 6000, timeout: 1, until: {error: {uri: wamp.error.unavailable, dispatched: 'no'}}}
 
 - name: waiting_call
   rules: [R1, R9]
