@@ -162,16 +162,18 @@ def test_the_queue_is_bounded(limits):
 
 
 @pytest.mark.parametrize(
-    ('starling', 'is_online', 'limit'),
-    [(True, True, 6), (True, False, 5), (False, True, 5)],
-    ids=['starling', 'offline', 'another router'],
+    ('starling', 'is_online', 'timeout', 'limit'),
+    [(True, True, 5, 6), (True, True, 0.1, 0.2), (True, False, 5, 5), (False, True, 5, 5)],
+    ids=['starling', 'short', 'offline', 'another router'],
 )
-def test_a_timeout_is_left_to_a_connected_starling(starling: bool, is_online: bool, limit: int) -> None:
+def test_a_timeout_is_left_to_a_connected_starling(
+    starling: bool, is_online: bool, timeout: float, limit: float
+) -> None:
     world = connected(starling=starling)
     world.wire.is_silent = True
     outcomes = Outcomes()
     deadline = world.now + limit
-    world.engine.requests.submit(CALL, [{}, 'uri', [1]], outcomes, repeatable=False, timeout=5)
+    world.engine.requests.submit(CALL, [{}, 'uri', [1]], outcomes, repeatable=False, timeout=timeout)
     if not is_online:
         go_offline(world)
     world.run(deadline - world.now - 0.01)

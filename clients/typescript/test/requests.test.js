@@ -239,13 +239,14 @@ test('a timeout applies to a queued call, and restarts with each progressive res
   assert.equal(summary(await queued), 'wamp.error.timeout no')
 })
 
-test("a timeout is left to Starling, and the client's own timer is a second later", async () => {
-  for (const [starling, limit] of [
-    [true, 6000],
-    [false, 5000],
+test("a timeout is left to Starling, and the client's own timer is up to a second later", async () => {
+  for (const [starling, timeout, limit] of [
+    [true, 5000, 6000],
+    [true, 100, 200],
+    [false, 5000, 5000],
   ]) {
     const { world, app, router } = await start({ starling })
-    const call = failure(app.call('hang', [], { timeout: 5000 }))
+    const call = failure(app.call('hang', [], { timeout }))
     await world.run(limit - 1)
     assert.equal(router.received('CANCEL').length, 0)
     await world.run(100)

@@ -21,8 +21,8 @@ import type { Settings } from './settings.js'
 /** The router remembers a deduplication id for two minutes. The rest is a margin for the way there. */
 const DEDUPLICATION_WINDOW = 90_000
 
-/** How long after a call's deadline the router can still end it. */
-const TIMEOUT_GRACE = 1000
+/** How long after a call's deadline the router can still end it. A shorter timeout is its own grace period. */
+const TIMEOUT_GRACE_MAX = 1000
 
 /** A WebSocket has no event for an emptied buffer. */
 const BUSY_POLL_INTERVAL = 10
@@ -310,7 +310,7 @@ export class Outbox {
     request.stopTimeout = environment.after(timeout, () => {
       // Starling counts its own timeouts against a callee, so its timer must expire first.
       if (request.session?.isAttached && request.session.isStarling) {
-        request.stopTimeout = environment.after(TIMEOUT_GRACE, cancel)
+        request.stopTimeout = environment.after(Math.min(timeout, TIMEOUT_GRACE_MAX), cancel)
       } else {
         cancel()
       }

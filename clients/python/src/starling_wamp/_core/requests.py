@@ -14,8 +14,8 @@ from .session import Session, encode
 _LIVE_STATE_OPTIONS = 'x_retained_stored', 'x_retained_remove', 'x_retained_revision'
 _DEDUPLICATION_WINDOW = 100.0
 """The router recognizes a publication's id for two minutes. The rest is a margin for the network."""
-_TIMEOUT_GRACE = 1.0
-"""How long after a call's deadline the router can still end it."""
+_TIMEOUT_GRACE_MAX = 1.0
+"""How long after a call's deadline the router can still end it. A shorter timeout is its own grace period."""
 
 
 class Outcome(Protocol):
@@ -193,7 +193,7 @@ class Requests:
         expire = functools.partial(self._expire, request, 'result', timeout)
         session = self._sent.get(request)
         if session is not None and session.is_attached and 'x_realm_id' in session.details:
-            request.timeout_timer.set(self._host.call_later(_TIMEOUT_GRACE, expire))
+            request.timeout_timer.set(self._host.call_later(min(timeout, _TIMEOUT_GRACE_MAX), expire))
         else:
             expire()
 
