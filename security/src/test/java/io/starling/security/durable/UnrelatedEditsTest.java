@@ -177,7 +177,12 @@ class UnrelatedEditsTest extends TwoNodesFixture {
   @Test
   void everyKeyOfAGroupSurvives() {
     assertAllSurvive(
-        GROUP, Group.class, Set.of("name"), Map.of("groups", Map.of("groups", "staff")));
+        GROUP,
+        Group.class,
+        Set.of("name"),
+        Map.of(
+            "groups", Map.of("groups", "staff"),
+            "limits", Map.of("limits", Map.of("message_rate_per_user", 5L))));
   }
 
   @Test
