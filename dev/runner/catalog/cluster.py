@@ -74,7 +74,8 @@ TOOLS: list[Tool] = [
         Smallest('cluster-benchmarks', '--seconds 10', minutes=4, needs=[NODE, LIBRARIES, NAMESPACES, CPU_LIMITS]), has_help=True),
     Script(
         'bench/realm_isolation.py', "A quiet realm's losses and waits beside other realms' load on a link, compared with NATS",
-        Smallest('cluster-benchmarks', '--load large-results replay --link 100 --seconds 1 --warm-up 1', minutes=2, needs=[NODE, GENERATOR, NATS]), has_help=True),
+        Smallest('cluster-benchmarks', '--load large-results replay --link 100 --seconds 1 --warm-up 1', minutes=2, needs=[NODE, GENERATOR, NATS]),
+        has_help=True),
     Script(
         'bench/cluster.sh', 'CPU time of calls and fan-out between two nodes, compared with NATS',
         Smallest('routing-benchmarks', '{work}/results.jsonl', minutes=2,
