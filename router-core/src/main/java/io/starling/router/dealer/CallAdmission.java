@@ -201,7 +201,7 @@ final class CallAdmission {
 
   /** Returns the custom attributes that the callee gets. */
   private Map<String, Object> attributes(Participant caller, CallOptions options) {
-    if (caller.peer.runsTask()) {
+    if (options.attributes().isEmpty() || caller.peer.runsTask()) {
       return options.attributes();
     }
     Map<String, Object> relayed = rules.relayed(options.attributes());

@@ -128,8 +128,11 @@ final class Allowance {
   /** Returns why a session that has so many of something may not have one more, or null. */
   private @Nullable LimitExceeded excess(Resource resource, int has) {
     Quota which = resource.perSession();
-    long max = which == null ? 0 : limit(which);
-    return which == null || max == 0 || has < max ? null : new LimitExceeded(which, max, 0);
+    if (which == null) {
+      return null;
+    }
+    long max = limit(which);
+    return max == 0 || has < max ? null : new LimitExceeded(which, max, 0);
   }
 
   /** See {@link Session#enter}. */
