@@ -23,8 +23,8 @@ public final class Precondition {
     String replaced = call.textKeyword(REPLACES.name());
     if (replaced != null && !replaced.equals(name)) {
       throw AdminException.invalid(
-          "an edit cannot rename %s to %s; add %s, and then delete %s"
-              .formatted(replaced, name, object, replaced));
+          ("an edit cannot rename " + replaced + " to " + name)
+              + ("; add " + object + ", and then delete " + replaced));
     }
     if (replaced != null && !exists) {
       throw new AdminException(

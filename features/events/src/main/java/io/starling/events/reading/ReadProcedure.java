@@ -129,8 +129,8 @@ public final class ReadProcedure {
       }
       if (cut > 0) {
         call.warn(
-            "a page is limited to %d KiB, so it has only the newest %d of %d events"
-                .formatted(bytesMax >> 10, events.size(), cut + events.size()));
+            ("a page is limited to " + (bytesMax >> 10) + " KiB, so it has only the newest ")
+                + (events.size() + " of " + (cut + events.size()) + " events"));
       }
       Map<String, Object> page = new LinkedHashMap<>();
       page.put("events", events.stream().map(view::of).toList());
