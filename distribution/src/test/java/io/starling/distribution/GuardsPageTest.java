@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Compares the pages of guards and guarantees with the tests that they name. */
 class GuardsPageTest {
   private static final Pattern ROW = Pattern.compile("\\| (\\d+)\\. .+ \\| .+ \\|(.*)\\|");
+  private static final Path GUARANTEES = Path.of("../dev/inventories/guarantees.md");
+  private static final Pattern GUARANTEE = Pattern.compile("\\| \\[(.+)]\\(.+\\) \\|(.*)\\|");
   private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT)|test_\\w+)\\.(\\w+)`");
 
   @Test
@@ -44,13 +46,17 @@ class GuardsPageTest {
   @Test
   void everyGuaranteeNamesTestsThatExist() throws IOException {
     List<String> sections =
-        List.of(Files.readString(Path.of("../docs/guarantees.md")).split("\n## "));
+        Files.readAllLines(Path.of("../docs/guarantees.md")).stream()
+            .filter(line -> line.startsWith("## "))
+            .map(line -> line.substring("## ".length()))
+            .toList();
+    List<MatchResult> rows = GUARANTEE.matcher(Files.readString(GUARANTEES)).results().toList();
     Map<String, String> sources = testSources();
-    assertThat(sections.subList(1, sections.size()))
-        .isNotEmpty()
+    assertThat(rows).extracting(row -> row.group(1)).isNotEmpty().isEqualTo(sections);
+    assertThat(rows)
         .allSatisfy(
-            section ->
-                assertThat(TEST.matcher(section).results())
+            row ->
+                assertThat(TEST.matcher(row.group(2)).results())
                     .isNotEmpty()
                     .allSatisfy(test -> assertExists(test, sources)));
   }
@@ -58,7 +64,7 @@ class GuardsPageTest {
   @Test
   void noGuaranteeIsLeftToTheLongTier() throws IOException {
     Map<String, String> sources = testSources();
-    assertThat(TEST.matcher(Files.readString(Path.of("../docs/guarantees.md"))).results())
+    assertThat(TEST.matcher(Files.readString(GUARANTEES)).results())
         .isNotEmpty()
         .allSatisfy(
             test ->
