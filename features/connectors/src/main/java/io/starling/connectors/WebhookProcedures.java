@@ -8,6 +8,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.Precondition;
 import io.starling.connectors.call.AttemptLog;
 import io.starling.connectors.call.RunningConnector;
 import io.starling.connectors.document.Webhooks;
@@ -75,6 +76,7 @@ final class WebhookProcedures {
         ofRealm("webhook.add", WebhookProcedures::add, object("webhook"))
             .accepts(WEBHOOK_SHAPE)
             .returns("AddedWebhook {name: string, created: string[], keys: string[]}")
+            .keywords(Precondition.ONLY_NEW, Precondition.REPLACES)
             .tells("webhook.added")
             .at("POST /realms/{realm}/webhooks"),
         ofRealm("webhook.remove", WebhookProcedures::remove, text("name"))
@@ -110,6 +112,7 @@ final class WebhookProcedures {
     }
     String name = fields.getOrDefault("name", "");
     WebhookEditor editor = editor(call, name);
+    Precondition.check(call, "webhook", name, editor.exists());
     List<String> created =
         editor.add(
             new WebhookEditor.Settings(

@@ -48,9 +48,18 @@ public final class WebhookEditor {
     this.name = name;
   }
 
+  /** Returns whether the realm has the webhook. */
+  public boolean exists() {
+    return hasValidName() && find("connector") != null;
+  }
+
+  private boolean hasValidName() {
+    return name.text().matches("[a-z0-9_-]{1,56}");
+  }
+
   /** Creates or changes the webhook, and returns descriptions of what it has created. */
   public List<String> add(Settings settings) {
-    if (!name.text().matches("[a-z0-9_-]{1,56}")) {
+    if (!hasValidName()) {
       throw node.refusal(
           "the name: expected up to 56 lower-case letters, digits, dashes and underscores");
     }

@@ -1,8 +1,10 @@
 package io.starling.connectors.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
@@ -158,6 +160,20 @@ class WebhookAdministrationTest {
     call("connector.resume", "shop", "webhook-held");
 
     assertThat(received("held")).hasSize(1);
+  }
+
+  @Test
+  void aGuardedAddNeitherReplacesNorRevives() {
+    Map<String, String> webhook =
+        Map.of("name", "once", "topic", "com.once", "url", receiver.url());
+    CallRequest add = CallRequest.to("starling.webhook.add").withArgs("shop", webhook);
+    CallRequest create = add.withKwargs(Map.of("only_new", true));
+    CallRequest edit = add.withKwargs(Map.of("replaces", "once"));
+
+    assertThatThrownBy(root.call(edit)::join).hasMessageContaining("webhook once does not exist");
+    root.call(create).join();
+    assertThatThrownBy(root.call(create)::join).hasMessageContaining("webhook once already exists");
+    root.call(edit).join();
   }
 
   @Test
