@@ -2731,6 +2731,7 @@ export type ValidationDocument = {
 }
 
 export type ValidationStatus = {
+  match?: string
   matches?: number
   mode?: string
   problem?: string | null

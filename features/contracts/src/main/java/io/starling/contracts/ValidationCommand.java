@@ -28,7 +28,7 @@ final class ValidationCommand extends DocumentCommand {
 
   @Override
   protected List<String> statusColumns() {
-    return List.of("uri", "mode", "matches", "problem");
+    return List.of("uri", "match", "mode", "matches", "problem");
   }
 
   @Command(

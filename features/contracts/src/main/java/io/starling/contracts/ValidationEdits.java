@@ -71,12 +71,13 @@ record ValidationEdits(
   public Map<String, @Nullable Object> status(Document<ValidationRule> document) {
     ValidationRule rule = document.content();
     long matches = contracts.apply(document.realm()).stream().mapToLong(rule::matchesIn).sum();
-    return Map.of("mode", rule.mode().label(), "matches", matches);
+    String match = rule.isPrefix() ? "prefix" : "exact";
+    return Map.of("match", match, "mode", rule.mode().label(), "matches", matches);
   }
 
   @Override
   public String statusFields() {
-    return "{mode: string, matches: integer}";
+    return "{match: string, mode: string, matches: integer}";
   }
 
   private Stream<String> urisOf(Uri realm) {

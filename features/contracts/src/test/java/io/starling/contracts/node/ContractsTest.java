@@ -364,8 +364,8 @@ class ContractsTest {
         .contains("has no effect", "did you mean 'shop.echo'?");
 
     assertThat(run("validation", "status", REALM))
-        .containsPattern("shop.ecko +warn +0")
-        .containsPattern("shop.loose +warn +1");
+        .containsPattern("shop.ecko +exact +warn +0")
+        .containsPattern("shop.loose +exact +warn +1");
     assertThat(run("contract", "status", REALM)).containsPattern("shop +0 +1 +5");
     assertThat(run("validation", "delete", REALM, "shop.readings.hall")).startsWith("0 ");
     assertThat(run("validation", "delete", REALM, "shop.ecko")).startsWith("0 ");
