@@ -347,9 +347,7 @@ final class TraceProcedures {
     CallOutcome outcome = meta.call(masterRealm, procedure, List.of(), kwargs);
     if (outcome.kwargs().get("unreachable") instanceof List<?> silent) {
       call.remark(
-          silent.stream()
-              .map(name -> name + " does not answer, so its messages are missing from the trace")
-              .toList());
+          silent.stream().map(name -> name + " does not answer, so it is not included").toList());
     }
     return switch (outcome) {
       case CallOutcome.Result result ->
