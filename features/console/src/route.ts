@@ -19,8 +19,8 @@ export function to(...segments: (string | number)[]): string {
 /** Returns an address with what its page is to show; empty values are left out. */
 export function showing(address: string, query: Record<string, string | number>): string {
   const said = Object.entries(query).filter(([, value]) => value !== '')
-  const kept = new URLSearchParams(said.map(([name, value]) => [name, String(value)]))
-  return kept.size ? `${address}?${kept}` : address
+  const parameters = new URLSearchParams(said.map(([name, value]) => [name, String(value)]))
+  return parameters.size ? `${address}?${parameters}` : address
 }
 
 /** Goes to a place. */
@@ -58,30 +58,35 @@ export function usePlace(): Place {
 }
 
 /** Notes in the address how a page is shown, so that one can come back to it. */
-function note(query: Record<string, string>): void {
+function note(query: Record<string, string>, state: unknown = history.state): void {
   const [path] = location.hash.split('?', 1)
-  history.replaceState(null, '', showing(path || '#/', { ...Object.fromEntries(here().query), ...query }))
+  history.replaceState(state, '', showing(path || '#/', { ...Object.fromEntries(here().query), ...query }))
 }
 
-/**
- * Returns a value of the address, which the page may change.
- *
- * @param shared returns the part of a value that may be in the address
- */
-export function useNoted(
-  name: string,
-  usual = '',
-  shared = (value: string) => value,
-): [string, (value: string) => void] {
-  const [value, setValue] = useState(() => here().query.get(name) ?? usual)
+/** Keeps a value for Back and a reload, but out of the address, which is shared and recorded. */
+export const keep = (name: string, value: string) => note({ [name]: '' }, { ...history.state, [name]: value })
+
+export const kept = (name: string): string | undefined => history.state?.[name]
+
+type Remembered = [value: string, setValue: (value: string) => void]
+
+function useRemembered(name: string, usual: string, remember: (value: string) => void): Remembered {
+  const [value, setValue] = useState(() => here().query.get(name) ?? kept(name) ?? usual)
   return [
     value,
     (next) => {
       setValue(next)
-      note({ [name]: shared(next) })
+      remember(next)
     },
   ]
 }
+
+/** Returns a value of the address, which the page may change. */
+export const useNoted = (name: string, usual = '') =>
+  useRemembered(name, usual, (value) => note({ [name]: value }))
+
+/** Returns a value that can be secret. A link can set it, but a change is only kept. */
+export const useKept = (name: string) => useRemembered(name, '', (value) => keep(name, value))
 
 /** Returns a checkbox's state, which is kept in the address. */
 export function useNotedFlag(name: string, usual = false): [boolean, (isSet: boolean) => void] {

@@ -305,9 +305,9 @@ step('a long list is paged, sorted and searched by the node', async () => {
 
 step('the page of a list outlasts Back and a reload', () => keepAListsPage(night));
 
-step('Try it keeps its arguments in the address, except for secrets', () => keepArguments(night));
+step('Try it keeps its arguments, but not in the address', () => keepArguments(night));
 
-step('a page drops a session that has left, and rows that it cannot load again', () => watchASessionLeave(night));
+step('a page drops a session that has left, and marks rows that it cannot load again', () => watchASessionLeave(night));
 
 step('the menu lists the current realms', () => changeTheRealms(night));
 

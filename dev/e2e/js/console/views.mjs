@@ -18,7 +18,13 @@ export async function keepAListsPage(night) {
   await night.sees('101 to 120');
   assert.equal(new URL(night.page.url()).hash, '#/realms/com.pages/users?sort=-username&page=3');
 
+  let requests = 0;
+  const countRequest = (request) => (requests += Number(/user\.list/.test(request.postData())));
+  night.page.on('request', countRequest);
   await night.page.reload();
+  await night.sees('101 to 120');
+  night.page.off('request', countRequest);
+  assert.equal(requests, 1);
   await night.press('Previous');
   await begins('p1069');
   await night.fill({ 'Search users': 'p10' });
@@ -30,21 +36,19 @@ export async function keepAListsPage(night) {
 export async function keepArguments(night) {
   await night.go(`realms/${REALM}/try?action=publish`);
   await night.fill({ 'As user': 'otto', Topic: 'com.shop.news', Arguments: '["tea & cake?"]', 'Keyword arguments': '{"password": "sesame"}' });
-  assert.doesNotMatch(night.page.url(), /sesame/);
+  assert.doesNotMatch(night.page.url(), /tea|sesame/);
   await night.press('Send the event');
   await night.follow('Find out why');
   await night.sees('no grant allows it');
   await night.page.goBack();
-  assert.deepEqual([await valueOf(night, 'Arguments'), await valueOf(night, 'Keyword arguments')], ['["tea & cake?"]', '']);
+  await night.page.reload();
+  assert.deepEqual([await valueOf(night, 'Arguments'), await valueOf(night, 'Keyword arguments')], ['["tea & cake?"]', '{"password": "sesame"}']);
 
   await night.fill({ 'As user': 'till', 'Topic or pattern': 'com.shop.news' });
   await night.press('Subscribe');
   await night.sees(/^live$/);
   await night.fill({ 'As user': 'otto' });
   await night.main.getByText(/^live$/).waitFor({ state: 'detached' });
-
-  await night.fill({ Topic: 'com.shop.login', Arguments: '["otto", "sesame"]' });
-  assert.doesNotMatch(night.page.url(), /sesame/);
 }
 
 export async function followLoginLinks() {

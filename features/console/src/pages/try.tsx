@@ -101,7 +101,7 @@ function Call({ realm, user, groups }: Actor) {
     [realm, settled],
   )
   const description = described.value ?? undefined
-  const [fields, read] = useArguments(procedure, description)
+  const [fields, read] = useArguments(description)
   return (
     <Request
       verb="Send the call"
@@ -131,7 +131,7 @@ function Publish({ realm, user, groups }: Actor) {
   const [topic, setTopic] = useNoted('topic')
   const [retain, setRetain] = useNotedFlag('retain')
   const topics = useSuggestions<SessionRoute>('subscription.list', realm, topic, ({ uri }) => uri)
-  const [fields, read] = useArguments(topic)
+  const [fields, read] = useArguments()
   return (
     <Request
       verb="Send the event"

@@ -1,58 +1,19 @@
 // Edits the arguments of a call or an event: as JSON, or as a form built from a JSON Schema.
 import type { ComponentChildren } from 'preact'
-import { Refusal } from '../api'
 import { callOf } from '../contracts'
-import { isObject, parse } from '../json'
+import { isObject } from '../json'
 import type { Description, Payload } from '../model'
-import { useNoted, useNotedFlag } from '../route'
-import { Choice, Code, Text } from './fields'
+import { useKept, useNotedFlag } from '../route'
+import { Choice, Code, parsed, Text } from './fields'
 
 type Schema = NonNullable<Description['arguments']>
 
-function parsed(label: string, text: string, expected: string, isValid: (value: unknown) => boolean) {
-  let value: unknown
-  try {
-    value = parse(text)
-  } catch (failure) {
-    throw new Refusal(
-      400,
-      'invalid_argument',
-      `${label}: expected ${expected}. ${(failure as Error).message}`,
-    )
-  }
-  if (!isValid(value)) {
-    throw new Refusal(400, 'invalid_argument', `${label}: expected ${expected}`)
-  }
-  return value
-}
-
-const SECRET =
-  /passw|passphrase|pwd|secret|token|credential|authoriz|authentic|bearer|log.?in|(api|access|private).?key/i
-
-/** The address passes through the node after a login at an OpenID provider. */
-const SHARED_MAX = 2000
-
-const shared = (text: string) => (SECRET.test(text) || text.length > SHARED_MAX ? '' : text)
-
 /** Returns the fields, and a function that reads them. That function throws if one is invalid. */
-export function useArguments(
-  uri: string,
-  description?: Description,
-): [fields: ComponentChildren, read: () => Payload] {
+export function useArguments(description?: Description): [fields: ComponentChildren, read: () => Payload] {
   const properties = propertiesOf(description)
-  const secrets = properties
-    .filter(([name, { format, writeOnly }]) => SECRET.test(name) || format === 'password' || writeOnly)
-    .map(([name]) => name)
-  // In JSON, a secret can be a positional argument, which has no name to recognize it by.
-  const sharedJson = (text: string) => (secrets.length || SECRET.test(uri) ? '' : shared(text))
-  const [args, setArgs] = useNoted('args', '', sharedJson)
-  const [kwargs, setKwargs] = useNoted('kwargs', '', sharedJson)
-  const [form, setForm] = useNoted('form', '', (text) => {
-    const fields = [...new URLSearchParams(text)]
-    return String(
-      new URLSearchParams(fields.filter(([name, value]) => !secrets.includes(name) && shared(value))),
-    )
-  })
+  const [args, setArgs] = useKept('args')
+  const [kwargs, setKwargs] = useKept('kwargs')
+  const [form, setForm] = useKept('form')
   const values = new Map(new URLSearchParams(form))
   const [prefersJson, setPrefersJson] = useNotedFlag('json', !!(args || kwargs))
   const switcher = properties.length > 0 && (
@@ -64,13 +25,7 @@ export function useArguments(
   if (!description || !properties.length || prefersJson) {
     return [
       <>
-        <Code
-          label="Arguments"
-          hint={sharedJson(args) && 'The address of this page contains these arguments.'}
-          placeholder='["text", 42]'
-          value={args}
-          onInput={setArgs}
-        />
+        <Code label="Arguments" placeholder='["text", 42]' value={args} onInput={setArgs} />
         <Code label="Keyword arguments" placeholder='{"name": "value"}' value={kwargs} onInput={setKwargs} />
         {switcher}
       </>,

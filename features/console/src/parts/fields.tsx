@@ -1,5 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
+import { Refusal } from '../api'
+import { parse } from '../json'
 
 /** A text that somebody types. */
 export function Text({
@@ -200,4 +202,22 @@ export function Choices({
       </div>
     </fieldset>
   )
+}
+
+/** Returns the value of a field with JSON, or refuses it by its label. */
+export function parsed(label: string, text: string, expected: string, isValid: (value: unknown) => boolean) {
+  let value: unknown
+  try {
+    value = parse(text)
+  } catch (failure) {
+    throw new Refusal(
+      400,
+      'invalid_argument',
+      `${label}: expected ${expected}. ${(failure as Error).message}`,
+    )
+  }
+  if (!isValid(value)) {
+    throw new Refusal(400, 'invalid_argument', `${label}: expected ${expected}`)
+  }
+  return value
 }

@@ -1,7 +1,8 @@
 // The pages of a list. The address has the page's number, because a cursor can contain a row's data.
 import { useMemo, useRef } from 'preact/hooks'
+import { parse } from '../json'
 import { type Loaded, useLoad } from '../load'
-import { useNoted } from '../route'
+import { keep, kept, useNoted } from '../route'
 
 interface Page<T> {
   content: T
@@ -14,8 +15,8 @@ export interface Paged<T> extends Loaded<Page<T> & { index: number }> {
 }
 
 /**
- * Loads the page that the address names, or the last one if the list is shorter. After a reload, it
- * reads the earlier pages to find the cursor.
+ * Loads the page that the address names, or the last one if the list is shorter. After a copied link,
+ * it reads the earlier pages to find the cursor.
  *
  * @param filters select the rows, so a change leads back to the first page
  * @param version loads the same page again when it changes
@@ -26,9 +27,16 @@ export function usePages<T>(
   { name = 'page', seconds = 0, version }: { name?: string; seconds?: number; version?: unknown } = {},
 ): Paged<T> {
   const [number, setNumber] = useNoted(name)
-  const turnTo = (index: number) => setNumber(index ? String(index + 1) : '')
-  const cursors = useMemo((): unknown[] => [undefined], filters)
-  const previous = useRef(cursors)
+  const previous = useRef<unknown[]>(undefined)
+  const cursors = useMemo(
+    () => parse<unknown[]>((!previous.current && kept(`${name}.cursors`)) || '[null]'),
+    filters,
+  )
+  previous.current ??= cursors
+  const turnTo = (index: number) => {
+    keep(`${name}.cursors`, JSON.stringify(cursors.slice(0, index + 1)))
+    setNumber(index ? String(index + 1) : '')
+  }
   const wanted = previous.current === cursors ? Math.max(0, Number.parseInt(number, 10) - 1) || 0 : 0
   if (previous.current !== cursors) {
     previous.current = cursors
@@ -37,7 +45,7 @@ export function usePages<T>(
   const loaded = useLoad(
     async () => {
       for (let index = Math.min(wanted, cursors.length - 1); ; index++) {
-        const page = await load(cursors[index])
+        const page = await load(cursors[index] ?? undefined)
         if (page.next) {
           cursors[index + 1] = page.next
         }
