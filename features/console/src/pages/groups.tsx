@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
-import { parse } from '../json'
+import { isObject } from '../json'
 import { FRESH, useLoad } from '../load'
-import type { Group, GroupDocumentLimits } from '../model'
+import type { Group } from '../model'
 import { Act, Change, changed, Opener } from '../parts/change'
-import { Choices, Code, Text } from '../parts/fields'
+import { Choices, Code, parsed, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
 import { go, to } from '../route'
@@ -45,7 +45,9 @@ function EditGroup({ realm, group, close }: { realm: string; group?: Group; clos
   const [groups, setGroups] = useState(group?.groups ?? [])
   const after = { name, groups, limits }
   const apply = async () => {
-    const newLimits = limits !== before.limits && { limits: parse<GroupDocumentLimits>(limits || '{}') }
+    const newLimits = limits !== before.limits && {
+      limits: parsed('Limits', limits.trim() || '{}', 'a JSON object', isObject),
+    }
     if (!group) return ask('group.add', [realm, { name, groups, ...newLimits }])
     const now = await call('group.get', [realm, name])
     return ask('group.update', [realm, name, { ...changed(before, after, now), ...newLimits }])
