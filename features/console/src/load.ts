@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
 import { Refusal } from './api'
 
-/** What was asked for. The previous value stays while it loads again, but not after a failure. */
+/** What was asked for. The previous value stays while it loads again, and while the node cannot answer. */
 export interface Loaded<T> {
   value: T | undefined
   failure: Refusal | undefined
@@ -28,19 +28,27 @@ export function useLoad<T>(load: () => Promise<T>, inputs: unknown[], seconds = 
   const latest = useRef(0)
   const isWaiting = useRef(false)
   isWaiting.current = state.isLoading
-  const reload = useCallback(() => {
+  /** The `reload` that has loaded the value. There is another one for other inputs. */
+  const loadedBy = useRef<() => void>(undefined)
+  const reload: () => void = useCallback(() => {
     const mine = ++latest.current
     setState((before) => ({ ...before, isLoading: true }))
     load().then(
-      (value) => mine === latest.current && setState({ value, failure: undefined, isLoading: false }),
-      (failure) =>
-        mine === latest.current &&
-        setState((before) => ({
+      (value) => {
+        if (mine === latest.current) {
+          loadedBy.current = reload
+          setState({ value, failure: undefined, isLoading: false })
+        }
+      },
+      (thrown) => {
+        if (mine === latest.current) {
+          const failure = asRefusal(thrown)
           // An open dialog would vanish with the value, and with it what the user has typed.
-          value: document.querySelector('dialog') ? before.value : undefined,
-          failure: asRefusal(failure),
-          isLoading: false,
-        })),
+          const keeps =
+            (isPassing(failure) && loadedBy.current === reload) || document.querySelector('dialog')
+          setState(({ value }) => ({ value: keeps ? value : undefined, failure, isLoading: false }))
+        }
+      },
     )
   }, inputs)
   useEffect(() => {
@@ -61,6 +69,9 @@ export function useLoad<T>(load: () => Promise<T>, inputs: unknown[], seconds = 
   }, [reload, seconds])
   return { ...state, reload }
 }
+
+/** Returns whether a failure says nothing about the data: the node is unreachable, busy or broken. */
+const isPassing = ({ status }: Refusal) => status === 0 || status === 429 || status >= 500
 
 const LOADING = { value: undefined, failure: undefined, isLoading: true }
 

@@ -32,7 +32,7 @@ export function useDenied(login: Login): string[] | undefined {
     async () => (await ask('session.self', [], { denied: true })).value.x_denied,
     [login],
   )
-  return denied.failure ? [] : denied.value
+  return denied.value ?? (denied.failure && [])
 }
 
 /** Returns whether a procedure, such as `user.add`, is offered; without one, all is. */

@@ -365,7 +365,7 @@ step('an observer sees, and is offered no change and no payload', async () => {
   }
   for (const place of [`realms/${REALM}/retained`, 'audit', 'configuration']) {
     await nina.go(place);
-    await nina.sees('You may not do this.');
+    await nina.sees('You may not do this:');
   }
   await nina.page.close();
 });
@@ -377,16 +377,16 @@ step('the administrator of a realm sees that realm only, and a user what is gran
   await olga.sees('com.bank.withdraw');
   for (const place of ['realms/com.crowd/users', 'bridges', 'realms/com.crowd/consumers', 'realms/com.crowd/retained', 'audit']) {
     await olga.go(place);
-    await olga.sees('You may not do this.');
+    await olga.sees('You may not do this:');
   }
   await olga.page.close();
 
   const otto = await (await person()).logIn('otto', { realm: REALM });
   await otto.sees('till');
   await otto.choose('Users');
-  await otto.sees('You may not do this.');
+  await otto.sees('You may not do this:');
   await otto.go('why/trace?user=till');
-  await otto.sees('You may not do this.');
+  await otto.sees('You may not do this:');
   await inspect(otto, 'refused');
   await otto.page.close();
 });

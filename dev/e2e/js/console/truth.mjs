@@ -34,10 +34,11 @@ export async function watchASessionLeave(night) {
   await night.page.route('**/services/call', (route) => route.abort());
   await poll(night);
   await night.sees('The node is not responding.');
-  assert.equal(await night.main.getByText(/in total|till/).count(), 0);
+  await night.sees('The data below may be out of date.');
+  await night.sees('till');
   await night.page.unrouteAll({ behavior: 'wait' });
   await night.press('Try again');
-  await night.sees('in total');
+  await night.main.getByRole('alert').waitFor({ state: 'detached' });
 }
 
 export async function traceAnAnonymousSession(night) {

@@ -48,7 +48,7 @@ export function AlarmsPage() {
       <Of loaded={active}>
         {(answer) => {
           const alarms = answer?.value.filter((alarm) => !node || affects(alarm, node)) ?? []
-          const isClear = answer && !alarms.length && !answer.warnings.length
+          const isClear = answer && !alarms.length && !answer.warnings.length && !active.failure
           return (
             <>
               <Remarks of={[...(answer?.warnings ?? []), ...(past.value?.warnings ?? [])]} />

@@ -1,4 +1,4 @@
-import { useMemo, useRef } from 'preact/hooks'
+import { useMemo } from 'preact/hooks'
 import { affects, useAlarms } from '../alarms'
 import { call } from '../api'
 import { FRESH, useLoad } from '../load'
@@ -23,11 +23,8 @@ export function Overview() {
   const measured = useLoad(() => hour.next(), [hour], FRESH)
   const cluster = useLoad(() => call('cluster.status'), [], FRESH)
   const members = useLoad(() => call('cluster.members'), [], FRESH)
-  // The charts stay after a failure, grayed out, because they may show its cause.
-  const last = useRef<Measured>(undefined)
-  last.current = measured.value ?? last.current
   const isCurrent = !measured.failure && !cluster.failure
-  const rows = rowsOf(last.current?.value ?? [], cluster.value?.nodes ?? [], isCurrent)
+  const rows = rowsOf(measured.value?.value ?? [], cluster.value?.nodes ?? [], isCurrent)
   const [node, nodeChoice] = useNodeFilter(rows.map(({ name }) => name))
   const shown = alarms.filter((alarm) => !node || affects(alarm, node) || alarm.subject === node)
   const linked = (isCurrent && members.value) || []
@@ -40,7 +37,7 @@ export function Overview() {
           <a href={showing(to('alarms'), { node })}>See all {shown.length} alarms</a>
         </p>
       )}
-      <Of loaded={{ ...measured, value: last.current }}>
+      <Of loaded={measured}>
         {(value) => (
           <>
             {isCurrent && <Remarks of={warningsOf(value, node)} />}

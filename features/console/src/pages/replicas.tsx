@@ -16,7 +16,7 @@ export function Replicas() {
         {({ nodes, subjects }) => (
           <>
             <Section title="Nodes" about="A node is safe to stop if other nodes hold all of its data.">
-              <Table rows={nodes} columns={NODES} keyOf={({ name }) => name} />
+              <Table rows={nodes} columns={nodeColumns(!status.failure)} keyOf={({ name }) => name} />
             </Section>
             <Section title="Stored data">
               <Table
@@ -32,13 +32,15 @@ export function Replicas() {
   )
 }
 
-const NODES: Column<DataHolder>[] = [
+const nodeColumns = (isCurrent: boolean): Column<DataHolder>[] => [
   { title: 'Node', isTight: true, cell: ({ name }) => name },
   {
     title: 'State',
     isTight: true,
-    cell: ({ safe_to_stop }) =>
-      safe_to_stop ? <Tag state="safe to stop" /> : <Tag state="at risk">needed</Tag>,
+    cell: ({ safe_to_stop }) => {
+      if (!isCurrent) return <Tag state="unknown" />
+      return safe_to_stop ? <Tag state="safe to stop" /> : <Tag state="at risk">needed</Tag>
+    },
   },
   {
     title: 'At risk',

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { refresh } from '../load'
 import { useNoted } from '../route'
 import { count } from '../text'
-import { Failure, Heading } from './page'
+import { Heading, LoadFailure } from './page'
 import { Pager, usePages } from './pager'
 import { type Column, Table } from './table'
 
@@ -121,7 +121,7 @@ export function List<T extends object>({
           </button>
         </div>
       )}
-      {page.failure && <Failure refusal={page.failure} retry={refresh} />}
+      <LoadFailure of={page} />
       <Table
         columns={columns}
         rows={rows}

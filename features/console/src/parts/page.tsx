@@ -64,7 +64,16 @@ export function Section({
 /** What a node need not have: nothing has failed then. */
 const ABSENT = ['no_kafka']
 
-export function Failure({ refusal, retry }: { refusal: Refusal; retry?: () => void }) {
+export function Failure({
+  refusal,
+  retry,
+  isStale = false,
+}: {
+  refusal: Refusal
+  retry?: () => void
+  /** Whether data of an earlier request follows, which is then grayed out. */
+  isStale?: boolean
+}) {
   if (ABSENT.includes(refusal.code)) {
     return (
       <p class="note" role="status">
@@ -74,9 +83,10 @@ export function Failure({ refusal, retry }: { refusal: Refusal; retry?: () => vo
   }
   const isRight = refusal.status === 403
   return (
-    <div class="note bad" role="alert">
+    <div class={isStale ? 'note bad outdates' : 'note bad'} role="alert">
       <p>
-        <strong>{isRight ? 'You may not do this.' : 'That did not work.'}</strong> {sentence(refusal.message)}
+        <strong>{isRight ? 'You may not do this:' : 'That did not work:'}</strong> {sentence(refusal.message)}
+        {isStale && ' The data below may be out of date.'}
       </p>
       {retry && !isRight && refusal.status !== 404 && (
         <button type="button" onClick={retry}>
@@ -130,6 +140,10 @@ export function PageWarnings() {
   return <Remarks of={Object.values(latest).flat()} />
 }
 
+/** Says why something could not be loaded, if so. */
+export const LoadFailure = ({ of: { failure, value } }: { of: Loaded<unknown> }) =>
+  failure && <Failure refusal={failure} retry={refresh} isStale={value !== undefined} />
+
 /** Shows what was asked for, or why it is not there. */
 export function Of<T>({
   loaded,
@@ -140,7 +154,7 @@ export function Of<T>({
 }) {
   return (
     <>
-      {loaded.failure && <Failure refusal={loaded.failure} retry={refresh} />}
+      <LoadFailure of={loaded} />
       {loaded.value !== undefined && children(loaded.value)}
       {loaded.value === undefined && !loaded.failure && (
         <p class="quiet" role="status">
