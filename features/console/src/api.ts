@@ -217,7 +217,7 @@ export async function send(who: Login, path: string, init: RequestInit): Promise
 }
 
 const unreachable = () =>
-  new Refusal(0, 'unreachable', 'The node is not responding. It may be stopped, or the network is down.')
+  new Refusal(0, 'unreachable', 'the node is not responding. It may be stopped, or the network is down.')
 
 async function answerOf<T>(response: Response): Promise<Answer<T>> {
   const body = await response
@@ -225,7 +225,7 @@ async function answerOf<T>(response: Response): Promise<Answer<T>> {
     .then(parse<Body>)
     .catch(() => undefined)
   if (!response.ok || !body) {
-    const text = body?.message ?? `The node responded with status ${response.status} and no message.`
+    const text = body?.message ?? `the node responded with status ${response.status} and no message.`
     throw new Refusal(response.status, body?.code ?? 'unknown', text, body?.remedy)
   }
   const warnings = [...(body.kwargs.durability ? [ALONE] : []), ...(body.kwargs.warnings ?? [])]

@@ -77,7 +77,7 @@ const LOADING = { value: undefined, failure: undefined, isLoading: true }
 
 /** Returns what people are told of a failure, also of one in the page itself. */
 export function asRefusal(failure: unknown): Refusal {
-  return failure instanceof Refusal ? failure : new Refusal(0, 'console', `The console failed: ${failure}`)
+  return failure instanceof Refusal ? failure : new Refusal(0, 'console', `the console failed: ${failure}`)
 }
 
 /** So many seconds a page shows something that can be edited before it asks again: others edit it, too. */

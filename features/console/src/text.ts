@@ -79,12 +79,8 @@ export function duration(seconds: number): string {
   return `${Math.floor(seconds / size)} ${unit}`
 }
 
-/** A first word before a verb is probably a name, such as that of the node in "b is down". */
-const NAME = /^(?!(this|there|it|nothing) )[a-z]+ (is|was|has|does|did|may|can|cannot|runs|holds|stores) /
-
-/** What the node says, as a sentence; a name, a URI or a key at its beginning stays as it is. */
-export const sentence = (text: string) =>
-  `${/^[a-z]+ /.test(text) && !NAME.test(text) ? capital(text) : text}${/[.!?]$/.test(text) ? '' : '.'}`
+/** Ends a text of the node with a period. Its case stays, because it can start with a name. */
+export const sentence = (text: string) => (/[.!?]$/.test(text) ? text : `${text}.`)
 
 /** A value of any kind in a line. */
 export function plain(value: unknown): string {

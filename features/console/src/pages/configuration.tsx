@@ -93,7 +93,7 @@ export function Configuration() {
             <Remarks
               of={
                 node?.restart.length
-                  ? [`these keys have changed and need a restart: ${node.restart.join(', ')}`]
+                  ? [`These keys have changed and need a restart: ${node.restart.join(', ')}`]
                   : []
               }
             />

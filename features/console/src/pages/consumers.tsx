@@ -190,7 +190,7 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
         {(value) => (
           <>
             <ConsumerProblem realm={realm} of={value} />
-            <Remarks of={value.waits ? [value.waits.replace(/^until /, 'it waits until ')] : []} />
+            <Remarks of={value.waits ? [value.waits.replace(/^until /, 'It waits until ')] : []} />
             <Facts
               of={[
                 ['State', <ConsumerState of={value} />],

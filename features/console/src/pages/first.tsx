@@ -6,7 +6,7 @@ import { Text } from '../parts/fields'
 import { Failure, Heading } from '../parts/page'
 
 const STALE =
-  "The token is wrong, or has changed: each token is valid once. Read the current one from the file bootstrap-token in the node's data directory"
+  "the token is wrong, or has changed: each token is valid once. Read the current one from the file bootstrap-token in the node's data directory"
 
 /** Adds the first administrator, with a bootstrap token that has not been used yet. */
 export function FirstPage({ login, onLogin }: { login: Login; onLogin: (login: Login) => void }) {

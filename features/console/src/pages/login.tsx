@@ -89,7 +89,7 @@ export function LoginPage({
         </details>
         {failure && (
           <p class="note bad" role="alert">
-            {failure.status === 401 ? wrong : sentence(failure.message)}
+            {failure.status === 401 ? wrong : `The login has failed: ${sentence(failure.message)}`}
           </p>
         )}
         <button type="submit" class="main" disabled={isBusy}>

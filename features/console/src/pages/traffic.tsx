@@ -210,7 +210,7 @@ function Traffic({
           <>
             <Remarks
               of={value.unreachable.map(
-                (node) => `the node ${node} is not responding; its traffic is missing`,
+                (node) => `The node ${node} is not responding; its traffic is missing`,
               )}
             />
             {children(value)}

@@ -260,7 +260,7 @@ function Subscribe({ realm, user, groups }: Actor) {
       <Remarks
         of={
           latest.some(({ left_out }) => left_out)
-            ? ['some events were skipped, because the topic is too busy']
+            ? ['Some events were skipped, because the topic is too busy']
             : []
         }
       />

@@ -203,7 +203,7 @@ export function Change<T>({
         {remedy ? (
           <div class="note warning" role="alert">
             <p>
-              <strong>That was refused.</strong> {sentence(remedy.reason)}
+              <strong>That was refused:</strong> {sentence(remedy.reason)}
             </p>
             <button type="button" class={'force' in remedy ? 'danger' : ''} onClick={() => attempt(remedy)}>
               {'force' in remedy ? `${verb} anyway` : `${remedy.action}, and try again`}
