@@ -3,7 +3,7 @@ import { ask, call } from '../api'
 import { find, present } from '../few'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { ConsumerView } from '../model'
-import { Act, Change, changed, Opener, Pause } from '../parts/change'
+import { Act, Change, changed, Opener, only, Pause } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Count, Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
@@ -312,14 +312,13 @@ function Edit({ realm, consumer, close }: Dialog & { consumer?: ConsumerView }) 
     onInput: (text: string) => setAfter({ ...after, [key]: (isNumber && Number(text)) || text || null }),
   })
   const changes = { ...changed(before, after), name: after.name }
-  const precondition = consumer ? { replaces: consumer.name } : { only_new: true }
   return (
     <Change
       title={consumer ? `Edit “${consumer.name}”` : 'Add a consumer'}
       verb={consumer ? 'Save' : 'Add'}
       before={before}
       after={after}
-      apply={(force) => ask('consumer.create', [realm, changes], { ...precondition, ...force })}
+      apply={(force) => ask('consumer.create', [realm, changes], { ...only(consumer?.name), ...force })}
       close={close}
     >
       {!consumer && <Text label="Name" {...field('name')} />}

@@ -3,7 +3,7 @@ import { ask, call } from '../api'
 import { present } from '../few'
 import { FRESH, useLoad } from '../load'
 import type { History } from '../model'
-import { Act, Change, changed, Opener } from '../parts/change'
+import { Act, Change, changed, Opener, only } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
@@ -171,7 +171,6 @@ function Edit({ realm, history, close }: { realm: string; history?: History; clo
     isOptional: true,
   })
   const [uri, match] = [String(after.uri ?? ''), String(after.match)]
-  const precondition = history ? { replaces: uri } : { only_new: true }
   return (
     <Change
       title={history ? `Edit “${uri}”` : 'Add a history'}
@@ -179,7 +178,10 @@ function Edit({ realm, history, close }: { realm: string; history?: History; clo
       before={before}
       after={after}
       apply={(force) =>
-        ask('history.set', [realm, { ...changed(before, after), uri, match }], { ...precondition, ...force })
+        ask('history.set', [realm, { ...changed(before, after), uri, match }], {
+          ...only(history?.uri),
+          ...force,
+        })
       }
       close={close}
     >

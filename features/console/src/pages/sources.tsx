@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import type { Source } from '../model'
-import { Act, Change, Opener } from '../parts/change'
+import { Act, Change, Opener, only } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { List } from '../parts/list'
 import { Heading } from '../parts/page'
@@ -102,7 +102,7 @@ function NewSource({ realm, close }: { realm: string; close: () => void }) {
         ask(
           'source.add',
           [realm, { usernames: user === 'all' ? 'all' : [user], authmethod, ...(cidr && { cidr }) }],
-          { only_new: true },
+          only(),
         )
       }
       close={close}

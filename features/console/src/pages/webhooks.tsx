@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks'
-import { ask, call, Refusal } from '../api'
+import { ask, call } from '../api'
 import { present } from '../few'
 import { textsOf, WEBHOOK_PREFIX } from '../integrations'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { AddedWebhook, ConsumerView, WebhookAttempt } from '../model'
-import { Act, Change, changed, Opener } from '../parts/change'
+import { Act, Change, changed, Opener, only } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
@@ -269,13 +269,8 @@ function Edit({
     value: after[key] ?? '',
     onInput: (text: string) => setAfter({ ...after, [key]: text }),
   })
-  const apply = async () => {
-    const name = webhook?.webhook ?? after.name ?? ''
-    if (!webhook && (await findWebhook(realm, name))) {
-      throw new Refusal(409, 'already_exists', `the webhook “${name}” already exists`)
-    }
-    return ask('webhook.add', [realm, { ...changed(before, after), name }])
-  }
+  const name = webhook?.webhook ?? after.name ?? ''
+  const apply = () => ask('webhook.add', [realm, { ...changed(before, after), name }], only(webhook?.webhook))
   return (
     <Change
       title={webhook ? `Edit “${webhook.webhook}”` : 'Add a webhook'}

@@ -227,6 +227,9 @@ export function Change<T>({
   )
 }
 
+/** Returns the keywords with which a procedure only replaces the named object, or else only creates one. */
+export const only = (edited?: string) => (edited === undefined ? { only_new: true } : { replaces: edited })
+
 const without = (list: unknown[], others: unknown[]) => list.filter((each) => !others.includes(each))
 
 /** Returns what an edit removes from a value, and what it adds. A list changes item by item. */

@@ -4,7 +4,7 @@ import { useMemo, useState } from 'preact/hooks'
 import { type Answer, ask, type Keywords, Refusal } from '../api'
 import { parse } from '../json'
 import { compare } from '../lines'
-import { Change } from './change'
+import { Change, only } from './change'
 import { Code } from './fields'
 import { Json } from './payload'
 
@@ -44,9 +44,8 @@ export function useSave<T>(
       const text = `“${edited?.name}” has changed on the node since it was shown. Review the changes again`
       throw new Refusal(409, 'changed', text)
     }
-    const precondition = edited ? { replaces: edited.name } : { only_new: true }
     const { value, warnings } = await ask<Stored | Stored[]>(does, [...args, document], {
-      ...precondition,
+      ...only(edited?.name),
       ...force,
     })
     return {
