@@ -119,8 +119,8 @@ export async function cancelTooLate(night, caller) {
   await worker.register(procedure, () => 'done');
   await until('the task completes', async () => (await administer('realm.task.get', [REALM, id])).state === 'completed');
   await night.press('Cancel task', night.dialog);
-  await night.sees('The task has already completed, so nothing was canceled.');
-  await night.press('Cancel', night.dialog);
+  await night.sees('nothing was canceled, because the task has already completed');
+  await night.press('Close', night.dialog);
   await night.page.unrouteAll({ behavior: 'ignoreErrors' });
   leave();
 }

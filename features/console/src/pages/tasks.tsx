@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { ask, call, Refusal } from '../api'
+import { ask, call } from '../api'
 import { FRESH, LIVE, type Loaded, useLoad } from '../load'
 import type { InspectedTask, Payload, Task, TaskOutput, TaskStatus } from '../model'
 import { Act, Change, Opener } from '../parts/change'
@@ -263,15 +263,6 @@ const isUnfinished = ({ state }: Task) => state === 'waiting' || state === 'runn
 const failureOf = ({ state, last_error, error }: Task): Task['last_error'] =>
   state === 'failed' || state === 'waiting' ? (last_error ?? error) : undefined
 
-/** The node leaves a finished task as it is, and returns it. */
-async function cancel(realm: string, id: string) {
-  const answer = await ask('realm.task.cancel', [realm, id])
-  if (answer.value.state !== 'canceled') {
-    throw new Refusal(409, 'finished', `the task has already ${answer.value.state}, so nothing was canceled`)
-  }
-  return answer
-}
-
 export function TaskPage({ realm, id }: { realm: string; id: string }) {
   const loaded = useLoad(() => call('realm.task.get', [realm, id]), [realm, id], LIVE)
   const seesPayloads = useMay('trace.payload')
@@ -303,18 +294,9 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
       <Heading text={`Task ${shortId(id)}`}>
         {!failure && repair}
         {loaded.value && isUnfinished(loaded.value) && (
-          <Opener label="Cancel task" does="realm.task.cancel" isDanger>
-            {(close) => (
-              <Change
-                title="Cancel this task?"
-                verb="Cancel task"
-                isDanger
-                difference={<p>Its worker is interrupted. Work that is already done is not undone.</p>}
-                apply={() => cancel(realm, id)}
-                close={close}
-              />
-            )}
-          </Opener>
+          <Act {...action} label="Cancel task" does="realm.task.cancel" title="Cancel this task?" isDanger>
+            <p>Its worker is interrupted. Work that is already done is not undone.</p>
+          </Act>
         )}
         {loaded.value && !isUnfinished(loaded.value) && (
           <Act
