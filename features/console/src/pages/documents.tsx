@@ -13,7 +13,7 @@ import { type Labels, LabelTable } from '../parts/labels'
 import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
-import { go, to } from '../route'
+import { go, showing, to, useNoted } from '../route'
 import { capital, counted, labelOf, plain, rate } from '../text'
 import { EditSchema } from './graphql'
 
@@ -113,7 +113,7 @@ function All(place: Place) {
           <Table
             rows={rows}
             columns={columns(rows, place)}
-            keyOf={(row) => String(row[kind.key])}
+            keyOf={(row) => `${row[kind.key]} ${row.match}`}
             empty={`There are no ${kind.noun.replace(/y$/, 'ie').replace(/x$/, 'xe')}s.`}
           />
         )}
@@ -134,7 +134,12 @@ function columns(rows: Fields[], { kind, path }: Place): Column<Fields>[] {
   return [
     {
       title: labelOf(kind.key),
-      cell: (row) => <Uri of={String(row[kind.key])} href={to(...path, String(row[kind.key]))} />,
+      cell: (row) => (
+        <Uri
+          of={String(row[kind.key])}
+          href={showing(to(...path, String(row[kind.key])), { match: String(row.match ?? '') })}
+        />
+      ),
     },
     {
       title: 'State',
@@ -153,17 +158,24 @@ function columns(rows: Fields[], { kind, path }: Place): Column<Fields>[] {
   ]
 }
 
-/** Observers can list documents, but cannot call `get`. */
-const findDocument = async ({ kind, args }: Place, name: string) =>
-  (await call<Fields[]>(`${kind.name}.list`, args, { name })).at(0)
+/** An exact and a prefix rule can share a name. Observers can list documents, but cannot call `get`. */
+const documentsOf = ({ kind, args }: Place, name: string) =>
+  call<Fields[]>(`${kind.name}.list`, args, { name })
 
 function One({ name, ...place }: Place & { name: string }) {
   const { kind, args, path } = place
-  const document = useLoad(async () => (await findDocument(place, name)) ?? null, [name], FRESH)
+  const [match] = useNoted('match')
+  const isMeant = (each: Fields) => !match || (each.match ?? match) === match
+  const documents = useLoad(() => documentsOf(place, name), [name], FRESH)
+  const document = documents.value?.find(isMeant)
+  const all = documents.value ?? []
+  const find = async () => (await documentsOf(place, name)).find(isMeant)
   const status = useLoad(
     async () =>
       present(
-        (await call<Fields[]>(`${kind.name}.status`, args)).find((row) => row[kind.key] === name),
+        (await call<Fields[]>(`${kind.name}.status`, args)).find(
+          (row) => row[kind.key] === name && isMeant(row),
+        ),
         `${kind.noun} “${name}”`,
       ),
     [name],
@@ -175,12 +187,7 @@ function One({ name, ...place }: Place & { name: string }) {
   return (
     <>
       <Heading text={name}>
-        {document.value && (
-          <Edit
-            {...place}
-            edited={{ name, document: document.value, find: () => findDocument(place, name) }}
-          />
-        )}
+        {document && <Edit {...place} edited={{ name, document, find }} />}
         {stored && kind.pausable && (
           <Pause kind={kind.name} args={[...args, name]} isPaused={stored.paused === true}>
             <p>The {kind.noun} stops on all nodes until it is resumed.</p>
@@ -195,7 +202,14 @@ function One({ name, ...place }: Place & { name: string }) {
             isDanger
             before={{ [kind.key]: name }}
             onDone={() => go(to(...path))}
-          />
+          >
+            {all.length > 1 && (
+              <>
+                <p>This deletes {counted(all.length, kind.noun)}, which have the same name.</p>
+                <Document of={all} />
+              </>
+            )}
+          </Act>
         )}
       </Heading>
       <Of loaded={status}>
@@ -218,14 +232,14 @@ function One({ name, ...place }: Place & { name: string }) {
           </>
         )}
       </Of>
-      <Of loaded={document}>
-        {(value) =>
-          value && (
+      <Of loaded={documents}>
+        {() =>
+          document && (
             <Section title={capital(kind.noun)}>
               {kind.name === 'graphql' ? (
-                <pre class="document">{String(value.schema)}</pre>
+                <pre class="document">{String(document.schema)}</pre>
               ) : (
-                <Document of={value} />
+                <Document of={document} />
               )}
             </Section>
           )
