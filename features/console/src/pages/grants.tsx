@@ -101,7 +101,7 @@ export function NewGrant({
   const [uri, setUri] = useState('')
   const [match, setMatch] = useState('exact')
   const [effect, setEffect] = useState('allow')
-  const grant = { effect, roles: [roles], permissions, resources: [{ uri, match }] }
+  const grant = { effect, roles: [roles], permissions, uri, match }
   return (
     <Change
       title="Add a grant"
