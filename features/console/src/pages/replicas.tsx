@@ -65,9 +65,9 @@ const SUBJECTS: Column<DataSubject>[] = [
   { title: 'State', cell: stateOf },
 ]
 
-function stateOf({ uncertain, unreachable, under_replicated }: DataSubject) {
+function stateOf({ items, uncertain, unreachable, under_replicated }: DataSubject) {
   if (unreachable) return <Tag state="lost">{count(unreachable)} unreachable</Tag>
   if (uncertain) return <Tag state="lost">may be incomplete</Tag>
   if (under_replicated) return <Tag state="at risk">{count(under_replicated)} under-replicated</Tag>
-  return <Tag state="complete" />
+  return <Tag state={items ? 'complete' : 'empty'} />
 }
