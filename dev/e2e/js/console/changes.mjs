@@ -160,3 +160,29 @@ export async function editTogetherWithoutANode(administrator) {
   await night.menu.getByRole('option', { name: OFFICE }).waitFor({ state: 'detached' });
   await Promise.all([night.page.close(), day.page.close()]);
 }
+
+export async function editGroupLimits(night) {
+  const LIMITS = 'Limits for each member (JSON)';
+  await administer('group.add', [OFFICE, { name: 'guests' }]);
+  await night.go(`realms/${OFFICE}/groups/guests`);
+  await night.press('Edit');
+  await night.fill({ [LIMITS]: '{message_rate_per_user: 5' }, night.dialog);
+  await isRefused(night, 'Save', 'Limits: expected a JSON object.');
+  await night.fill({ [LIMITS]: '{"message_rate_per_user": 5}' }, night.dialog);
+  await night.apply('Save');
+  await night.sees('{"message_rate_per_user":5}');
+  await night.change('Edit', { [LIMITS]: '' }, 'Save');
+  assert.equal((await administer('group.get', [OFFICE, 'guests'])).limits, undefined);
+}
+
+export async function distinguishRulesWithOneName(night) {
+  const rule = (match, mode) => ({ uri: 'com.office.rooms', match, mode });
+  await administer('validation.load', [OFFICE, [rule('exact', 'enforce'), rule('prefix', 'warn')]]);
+  await night.go(`realms/${OFFICE}/documents/validation`);
+  await night.main.getByRole('row').filter({ hasText: 'prefix' }).getByRole('link').click();
+  await night.sees('"mode": "warn"');
+  await night.press('Delete');
+  await night.sees('This deletes 2 validation rules', night.dialog);
+  await night.apply('Delete');
+  await night.sees('There are no validation rules.');
+}

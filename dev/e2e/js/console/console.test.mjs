@@ -6,7 +6,8 @@ import { createServer, request } from 'node:http';
 import { after } from 'node:test';
 import { Inbox, within } from '../lib/wait.mjs';
 import {
-  askTheNode, deleteOneSource, editTogetherWithoutANode, keepAnothersChange, keepTheMasterRealmOpen, observeThroughASubgroup, replaceNothingUnseen,
+  askTheNode, deleteOneSource, distinguishRulesWithOneName, editGroupLimits, editTogetherWithoutANode, keepAnothersChange, keepTheMasterRealmOpen,
+  observeThroughASubgroup, replaceNothingUnseen,
 } from './changes.mjs';
 import {
   a, administer, ADMINISTRATOR, b, bootstrapToken, c, consoleUrl, found, join, LONG, MARKUP, MASTER, PASSWORD, REALM, silent, until,
@@ -477,6 +478,10 @@ step('an edit keeps the groups that another administrator has changed', () => ke
 step('a new document replaces none, and an edit neither renames nor revives one', () => replaceNothingUnseen(night));
 
 longStep('one of three similar sources is deleted, and a grant on everything says so', () => deleteOneSource(night));
+
+longStep('the limits of a group are set and removed', () => editGroupLimits(night));
+
+longStep('an exact and a prefix rule have their own pages, and a deletion shows both', () => distinguishRulesWithOneName(night));
 
 longStep('the node decides who may log in, and what an open realm allows', () => askTheNode(night));
 
