@@ -73,6 +73,9 @@ final class UnknownKeys {
   }
 
   private static String unknown(String key, List<KeySpec> known) {
+    if (key.equals("port") && names(known).contains("bind")) {
+      return "unknown key; write 'bind: HOST:PORT'";
+    }
     String hint =
         Suggestion.of(key, names(known)).orElse("known here: " + String.join(", ", names(known)));
     return "unknown key; "

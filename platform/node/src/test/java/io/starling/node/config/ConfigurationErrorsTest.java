@@ -48,6 +48,7 @@ class ConfigurationErrorsTest {
           """
           {limit: {}}                                | c:1:2: limit: unknown key; did you mean 'limits'?
           {limits: {nestin: 3}}                      | c:1:11: limits.nestin: unknown key; did you mean 'nesting'?
+          {listeners: {http: {port: 80}}}            | c:1:21: listeners.http.port: unknown key; write 'bind: HOST:PORT'
           {node: {data_dir: x}}                      | c:1:9: node.data_dir: unknown key; did you mean 'data-dir'?
           {node: {name: a b}}                        | c:1:15: node.name: 'a b' is not allowed; allowed: 1 to 255 letters, digits and . _ @ -
           {limits: {nesting: 0}}                     | c:1:20: limits.nesting: 0 is not allowed; allowed: 8 to 1024
