@@ -32,7 +32,7 @@ final class HistoryDependents {
   record Effect(HistoryReader reader, @Nullable HistorySettings successor, UnreadEvents lost) {
 
     private String loss() {
-      return lost + " of " + reader.label();
+      return lost.describe(reader.eventNoun()) + " of " + reader.label();
     }
 
     /** Counts the loss, inside the change that deletes the history. */

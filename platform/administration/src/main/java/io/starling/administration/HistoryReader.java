@@ -37,6 +37,11 @@ public interface HistoryReader {
     return name();
   }
 
+  /** Returns what messages call an event that it has not processed. */
+  default String eventNoun() {
+    return "unread event";
+  }
+
   /** Returns how {@link #topic} is matched. */
   MatchPolicy match();
 

@@ -50,12 +50,12 @@ record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
     return count == 0 && isExact;
   }
 
-  @Override
-  public String toString() {
+  /** Returns their number with a noun, such as "1 dead letter". */
+  String describe(String noun) {
     if (count == 0 && !isExact) {
-      return "an unknown number of unread events";
+      return "an unknown number of " + noun + "s";
     }
-    return (isExact ? "" : "at least ") + count + " unread events";
+    return (isExact ? "" : "at least ") + count + " " + noun + (count == 1 ? "" : "s");
   }
 
   /** Reads a history once. Its results may be used when {@link #run} has returned. */

@@ -30,6 +30,11 @@ record LetterPosition(Consumers consumers, Definition definition, Letters letter
   }
 
   @Override
+  public String eventNoun() {
+    return "dead letter";
+  }
+
+  @Override
   public MatchPolicy match() {
     return MatchPolicy.EXACT;
   }

@@ -110,7 +110,7 @@ class ConsumerCommandTest extends NodeCommands {
       assertThat(run("consumer", "dead-letters", "replay", "realm1", "billing").err())
           .contains("use only 'all'");
       assertThat(run("history", "delete", "realm1", "com.shop.", "--match", "prefix").err())
-          .contains("3 unread events of consumer billing");
+          .contains("3 dead letters of consumer billing");
 
       done(
           "consumer",
