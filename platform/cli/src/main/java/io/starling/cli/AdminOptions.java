@@ -137,7 +137,8 @@ public final class AdminOptions {
     try {
       return new Session(connection.saysWho() ? connect() : connectToLocalNode());
     } catch (CompletionException e) {
-      throw failure(e, text -> text);
+      String remedy = connection.remedy(e.getCause()).map("; "::concat).orElse("");
+      throw failure(e, text -> text + remedy);
     }
   }
 

@@ -54,12 +54,23 @@ public final class ClientOptions {
     CompletableFuture<WampClient> first = connection.connecting(config.get());
     Optional<String> project = connection.alternativeIn(PROJECT_DATA);
     if (project.isEmpty() || !lacksRealm(failureOf(first))) {
-      return Replies.await(first);
+      return await(first);
     }
     connection.connectTo(project.get());
     CompletableFuture<WampClient> second = connection.connecting(config.get());
     // A stopped project leaves its URL behind, which must not hide the first error.
-    return Replies.await(failureOf(second) instanceof ConnectionException ? first : second);
+    return await(failureOf(second) instanceof ConnectionException ? first : second);
+  }
+
+  private WampClient await(CompletableFuture<WampClient> attempt) {
+    if (failureOf(attempt) instanceof AbortException refusal) {
+      throw Replies.failure(
+          refusal,
+          lacksRealm(refusal) && realm.equals(ConnectionOptions.DEVELOPMENT_REALM)
+              ? Optional.of("pass --realm to choose the realm")
+              : connection.remedy(refusal));
+    }
+    return Replies.await(attempt);
   }
 
   private static @Nullable Throwable failureOf(CompletableFuture<WampClient> attempt) {

@@ -1,5 +1,6 @@
 package io.starling.cli;
 
+import io.starling.client.AbortException;
 import io.starling.client.ClientConfig;
 import io.starling.client.TlsTrust;
 import io.starling.client.WampClient;
@@ -8,6 +9,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.settings.FileTrouble;
 import io.starling.settings.binding.TextFile;
 import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.message.WampUris;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -242,6 +244,17 @@ final class ConnectionOptions {
                   + " machine could read the password; use a wss:// or rss:// URL, without"
                   + " --insecure");
     }
+  }
+
+  /** Returns what to do about a refused login, if anything is known. */
+  Optional<String> remedy(@Nullable Throwable failure) {
+    String reason = failure instanceof AbortException refusal ? refusal.uri() : "";
+    if (reason.equals(WampUris.AUTHENTICATION_DENIED.text())) {
+      return Optional.of("for the reason, an administrator can run 'starling why login'");
+    }
+    return reason.equals(WampUris.NO_MATCHING_AUTH_METHOD.text()) && !saysWho()
+        ? Optional.of("pass --authid to log in")
+        : Optional.empty();
   }
 
   /** Returns the serializer asked for, or null when the router chooses. */

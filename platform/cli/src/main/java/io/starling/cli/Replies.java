@@ -6,6 +6,7 @@ import io.starling.documents.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -32,17 +33,23 @@ public final class Replies {
   /** Returns the failure that prints an error as JSON. */
   public static CommandFailure failure(Throwable cause) {
     return switch (cause) {
-      case WampException error ->
-          new CommandFailure(error(error.uri(), error.args(), error.kwargs()));
+      case WampException error -> failure(error, Optional.empty());
       case ConnectionException lost -> connectionFailure(String.valueOf(lost.getMessage()));
       case RuntimeException bug -> throw bug;
       default -> throw new IllegalStateException(cause);
     };
   }
 
+  /** A hint is part of the JSON line, because scripts parse standard error. */
+  static CommandFailure failure(WampException error, Optional<String> hint) {
+    Map<String, String> first = new LinkedHashMap<>(Map.of("error", error.uri()));
+    hint.ifPresent(text -> first.put("hint", text));
+    return new CommandFailure(payload(first, error.args(), error.kwargs()));
+  }
+
   /** Returns the failure that there is no session. */
   static CommandFailure connectionFailure(String text) {
-    return new CommandFailure(error(CONNECTION_FAILED, List.of(text), Map.of()));
+    return new CommandFailure(payload(Map.of("error", CONNECTION_FAILED), List.of(text), Map.of()));
   }
 
   /** Returns the line for a payload, after what {@code first} has. */
@@ -51,9 +58,5 @@ public final class Replies {
     line.put("args", args);
     line.put("kwargs", kwargs);
     return Json.write(line);
-  }
-
-  private static String error(String uri, List<?> args, Map<String, ?> kwargs) {
-    return payload(Map.of("error", uri), args, kwargs);
   }
 }

@@ -3,6 +3,7 @@ package io.starling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cli.testing.CommandRun;
+import io.starling.documents.json.Json;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
@@ -15,11 +16,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands whose user proves who he is. */
 @Timeout(60)
@@ -87,6 +91,26 @@ class LoginCommandsTest {
     assertThat(refused.code()).isEqualTo(1);
     assertThat(refused.err()).contains("not_authorized");
     assertThat(unheard.code()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "call com.add, pass --realm",
+    "call com.add --realm com.shop, pass --authid",
+    "call com.add --realm com.shop --authid ann --secret sesame, starling why login"
+  })
+  void aRefusalNamesItsRemedyInTheJsonLine(String line, String remedy) {
+    CommandRun run = Commands.run((line + " --url " + webSocket()).split(" "));
+
+    assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+    assertThat(((Map<?, ?>) Json.read(run.err())).get("hint")).asString().contains(remedy);
+  }
+
+  @Test
+  void anAdministratorsWrongPasswordNamesItsRemedy() {
+    String line = "status --as-realm com.shop --authid ann --secret sesame --url " + webSocket();
+
+    assertThat(Commands.run(line.split(" ")).err()).contains("starling why login");
   }
 
   private String webSocket() {
