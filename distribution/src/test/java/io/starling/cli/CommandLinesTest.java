@@ -119,15 +119,17 @@ class CommandLinesTest {
   }
 
   @Test
-  void helpListsOwnOptionsBeforeConnectionOptions() {
-    String[] sections =
-        CommandRun.of(AllCommands.SET, "user", "add", "--help").out().split("Connection options:");
-
-    assertThat(sections).hasSize(2);
-    assertThat(sections[0]).contains("  --password-file", "  --json").doesNotContain("Your user");
-    assertThat(sections[1]).contains("--authid", "--as-realm").doesNotContain("--password-file");
+  void helpOnlyRefersToConnectionOptions() {
+    assertThat(CommandRun.of(AllCommands.SET, "user", "add", "--help").out())
+        .contains("[CONNECTION OPTIONS]", "starling help connection", "--password-file", "--json")
+        .contains("The realm's URI.", "The name of the user.")
+        .doesNotContain("--authid", "--as-realm");
+    assertThat(CommandRun.of(AllCommands.SET, "help", "connection").out())
+        .contains("--authid", "--as-realm", "ws://127.0.0.1:18080/ws")
+        .doesNotContain("--json");
     assertThat(CommandRun.of(AllCommands.SET, "start", "--help").out())
-        .doesNotContain("Connection options:");
+        .contains("listeners.http.bind")
+        .doesNotContainIgnoringCase("connection options");
   }
 
   @Test
@@ -169,13 +171,16 @@ class CommandLinesTest {
     CommandRun run = CommandRun.of(AllCommands.SET, "completion");
 
     assertThat(run.code()).isEqualTo(ExitCode.DONE);
-    assertThat(run.out()).contains("complete ", "subscribe", "--ready-file");
+    assertThat(run.out())
+        .contains("complete ", "subscribe", "--ready-file", "--authid", "--as-realm");
   }
 
   static Stream<Arguments> wrongLines() {
     return Stream.of(
         wrong("Unknown option: '--nonsense'", "start", "--nonsense"),
-        wrong("Unmatched argument", "nonsense"),
+        wrong("Unknown command: 'nonsense'", "nonsense"),
+        wrong("Unknown command: 'nonsense'", "user", "nonsense", "realm1"),
+        wrong("Unmatched argument: 'nonsense'", "version", "nonsense"),
         wrong("Missing required parameter", "call"),
         wrong("Missing required subcommand\n  check ", "config"),
         wrong("argument 1: '[1' is not JSON", "call", "com.example.add", "[1"),
@@ -270,8 +275,8 @@ class CommandLinesTest {
         CommandLines.of(AllCommands.SET, Terminal.ofProcess()).getSubcommands().values()) {
       assertThat(command.getUsageMessage()).doesNotContain("(?");
     }
-    assertThat(CommandRun.of(AllCommands.SET, "call", "--help").out())
-        .contains("[--url=URL[,URL...]]...");
+    assertThat(CommandRun.of(AllCommands.SET, "help", "connection").out())
+        .contains("--url=URL[,URL...]");
   }
 
   @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** Reads the commands that stand in the README and the pages as the command line does. */
+/** Reads the commands that stand in the README, the pages and the help as the command line does. */
 class PagesCommandsTest {
   /** A command in a block of code, as far as the shell passes it on. */
   private static final Pattern COMMAND =
@@ -48,6 +48,27 @@ class PagesCommandsTest {
 
     assertThat(wrong).isEmpty();
     assertThat(read).isGreaterThan(20);
+  }
+
+  @Test
+  void everyExampleInTheHelpCallsItsOwnCommand() {
+    CommandLine parser = CommandLines.of(AllCommands.SET, Terminal.ofProcess());
+    List<CommandLine> withExamples =
+        below(parser).filter(it -> it.getCommandSpec().usageMessage().footer().length > 0).toList();
+
+    assertThat(withExamples).hasSizeGreaterThanOrEqualTo(8);
+    for (CommandLine command : withExamples) {
+      String example = command.getUsageMessage().lines().toList().getLast();
+      assertThat(example).startsWith("  starling ");
+      String[] line = words(example.substring("  starling ".length()));
+      assertThat(parser.parseArgs(line).asCommandLineList().getLast()).isSameAs(command);
+    }
+  }
+
+  private static Stream<CommandLine> below(CommandLine parent) {
+    return parent.getSubcommands().values().stream()
+        .distinct()
+        .flatMap(command -> Stream.concat(Stream.of(command), below(command)));
   }
 
   private static List<Path> pages() throws IOException {

@@ -49,7 +49,7 @@ final class PostgresCommand extends DocumentCommand {
   int failed(
       @Mixin AdminOptions admin,
       @Mixin PageOptions page,
-      @Parameters(paramLabel = "NAME") String name) {
+      @Parameters(paramLabel = "NAME", description = "The name of the outbox.") String name) {
     return admin.run(
         "postgres.failed", List.of(name), page.onePageOfIds(), "id", "action", "topic", "error");
   }
@@ -57,7 +57,7 @@ final class PostgresCommand extends DocumentCommand {
   @Command(name = "retry", description = "Queues the rows that were set aside again.")
   int retry(
       @Mixin AdminOptions admin,
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAME", description = "The name of the outbox.") String name,
       @Option(names = "--id", paramLabel = "ID", description = "Retries only this row.")
           @Nullable Long id) {
     return admin.run("postgres.retry", List.of(name), AdminOptions.given("id", id));

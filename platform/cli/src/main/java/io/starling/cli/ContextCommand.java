@@ -29,7 +29,7 @@ public final class ContextCommand {
   @Command(
       name = "save",
       description =
-          "Saves these options as a context, replacing any context with the same name."
+          "Saves the given options as a context, replacing any context with the same name."
               + " Only you can read the file that stores it.")
   int save(
       @Mixin ConnectionOptions connection,

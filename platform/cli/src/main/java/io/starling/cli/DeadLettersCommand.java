@@ -32,7 +32,10 @@ public class DeadLettersCommand {
     @Parameters(index = "0", paramLabel = "REALM")
     private String realm = "";
 
-    @Parameters(index = "1", paramLabel = "NAME")
+    @Parameters(
+        index = "1",
+        paramLabel = "NAME",
+        description = "The name of the consumer or webhook.")
     private String name = "";
 
     @Parameters(

@@ -108,7 +108,8 @@ public abstract class DocumentCommand {
       } else if (isList()) {
         spec.addMixin("page", CommandSpec.forAnnotatedObject(page, factory));
       } else {
-        argument(kind.key().toUpperCase(Locale.ROOT), String.class, id -> id);
+        String description = "The " + kind.key() + " of the " + kind.noun() + ".";
+        argument(kind.key().toUpperCase(Locale.ROOT), String.class, id -> id, description);
       }
       if (verb.equals("load") || verb.equals("delete")) {
         flag("force", "Makes the change even if it discards waiting events or breaks dependents.");
@@ -119,7 +120,8 @@ public abstract class DocumentCommand {
       return verb.equals("list") || verb.equals("status");
     }
 
-    private <V> void argument(String label, Class<V> type, Function<V, Object> value) {
+    private <V> void argument(
+        String label, Class<V> type, Function<V, Object> value, String... description) {
       int index = arguments.size();
       spec.addPositional(
           PositionalParamSpec.builder()
@@ -127,6 +129,7 @@ public abstract class DocumentCommand {
               .arity("1")
               .required(true)
               .paramLabel(label)
+              .description(description)
               .type(type)
               .build());
       arguments.add(parsed -> value.apply(parsed.positionalParameters().get(index).getValue()));

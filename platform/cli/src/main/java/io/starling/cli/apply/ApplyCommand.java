@@ -3,6 +3,7 @@ package io.starling.cli.apply;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.ChangeList;
 import io.starling.cli.CommandFailure;
+import io.starling.cli.CommandHelp;
 import io.starling.cli.Documents;
 import io.starling.cli.ExitCode;
 import io.starling.cli.Listing;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Parameters;
         "Changes realms to match a file, and prints the changes. If any part"
             + " of the file is refused, nothing changes. The file"
             + " contains a realm, a list of realms, or an object with a list 'realms'; separate"
-            + " several documents with ---. Anything that the file does not mention is kept.")
+            + " several documents with ---. Anything that the file does not mention is kept.",
+    footer = CommandHelp.EXAMPLE + "starling apply shop.yaml")
 public class ApplyCommand implements Callable<Integer> {
 
   /** The key of a realm that lists names which the node accepts although they do not exist. */

@@ -2,6 +2,7 @@ package io.starling.cli.events;
 
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
+import io.starling.cli.CommandHelp;
 import io.starling.cli.DeadLettersCommand;
 import io.starling.cli.DocumentCheck;
 import io.starling.cli.Documents;
@@ -56,7 +57,8 @@ public final class ConsumerCommand {
       name = "create",
       description =
           "Creates a consumer, or changes the given settings of an existing one and keeps its"
-              + " position. An empty value resets a setting.")
+              + " position. An empty value resets a setting.",
+      footer = CommandHelp.EXAMPLE + "starling consumer create shop billing shop.sold shop.bill")
   int create(
       @Mixin AdminOptions admin,
       @Mixin Named consumer,

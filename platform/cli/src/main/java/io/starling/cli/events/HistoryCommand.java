@@ -1,6 +1,7 @@
 package io.starling.cli.events;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.CommandHelp;
 import io.starling.cli.PageOptions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,46 +52,56 @@ public final class HistoryCommand {
       name = "set",
       description =
           "Creates or changes the history of a topic or pattern. Omitted options"
-              + " keep their values.")
+              + " keep their values. The defaults apply to a new history.",
+      footer = CommandHelp.EXAMPLE + "starling history set shop shop.sold --durable --time 30d")
   int set(
       @Mixin AdminOptions admin,
       @Mixin Said history,
-      @Option(names = "--events", paramLabel = "NUMBER", description = "Maximum number of events.")
+      @Option(
+              names = "--events",
+              paramLabel = "NUMBER",
+              description = "Maximum number of events. Default: 10000, or no limit if durable.")
           @Nullable Integer events,
       @Option(
               names = "--size",
               paramLabel = "SIZE",
-              description = "Memory or disk space for the events, such as 64MiB.")
+              description =
+                  "Memory or disk space for the events, such as 64MiB. Default: 16MiB, or 1GiB"
+                      + " if durable.")
           @Nullable String size,
       @Option(
               names = "--time",
               paramLabel = "TIME",
               description =
-                  "How long to keep each event, such as 12h or 7d, or 'off' for no limit.")
+                  "How long to keep each event, such as 12h or 7d, or 'off' for no limit."
+                      + " Default: off, or 7d if durable. The default spares the events that a"
+                      + " consumer or bridge still needs.")
           @Nullable String time,
       @Option(
               names = "--durable",
               negatable = true,
-              description = "Stores the events on disk, so that they survive a restart.")
+              description =
+                  "Stores the events on disk, so that they survive a restart. Default: in"
+                      + " memory.")
           @Nullable Boolean durable,
       @Option(
               names = "--copies",
               paramLabel = "NUMBER",
-              description = "Number of nodes that store each durable event.")
+              description = "Number of nodes that store each durable event. Default: 2.")
           @Nullable Integer copies,
       @Option(
               names = "--copies-missing",
               paramLabel = "accept|refuse",
               description =
                   "Whether to accept publications while too few nodes are available to store the"
-                      + " number of copies set by --copies.")
+                      + " number of copies set by --copies. Default: accept.")
           @Nullable String copiesMissing,
       @Option(
               names = "--full",
               paramLabel = "drop_oldest|refuse",
               description =
                   "What to do when the history is full of events that consumers have not"
-                      + " processed.")
+                      + " processed. Default: drop_oldest.")
           @Nullable String full,
       @Option(
               names = "--zone-replication",
@@ -98,7 +109,7 @@ public final class HistoryCommand {
               description =
                   "When an acknowledgement waits for a replica in another zone. sync: whenever such"
                       + " a replica is reachable. strict: always. async: only if the node's own"
-                      + " zone has too few nodes.")
+                      + " zone has too few nodes. Default: sync.")
           @Nullable String zoneReplication,
       @Option(
               names = "--force",

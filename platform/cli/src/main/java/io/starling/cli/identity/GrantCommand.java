@@ -1,6 +1,7 @@
 package io.starling.cli.identity;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.CommandHelp;
 import io.starling.cli.PageOptions;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,12 @@ public final class GrantCommand {
     return admin.list("grant.list", List.of(realm), page.kwargs(), null, COLUMNS);
   }
 
-  @Command(name = "create", description = "Grants or denies permissions.")
+  @Command(
+      name = "create",
+      description = "Grants or denies permissions.",
+      footer =
+          CommandHelp.EXAMPLE
+              + "starling grant create shop --role ann --permission wamp.call --uri shop.add")
   int create(
       @Mixin AdminOptions admin, @Mixin Said said, @Parameters(paramLabel = REALM) String realm) {
     return admin.run("grant.create", List.of(realm, said.document()));

@@ -73,7 +73,7 @@ public final class SourceCommand {
   int match(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
-      @Parameters(paramLabel = "NAME") String user,
+      @Parameters(paramLabel = "NAME", description = "The name of the user.") String user,
       @Parameters(paramLabel = "ADDRESS", arity = "0..1") @Nullable String address) {
     return admin.run(
         "source.match",

@@ -1,6 +1,7 @@
 package io.starling.cli.identity;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.CommandHelp;
 import io.starling.cli.Documents;
 import io.starling.cli.Named;
 import io.starling.cli.PageOptions;
@@ -100,7 +101,10 @@ public final class UserCommand {
     return admin.run("user.get", user.args());
   }
 
-  @Command(name = "add", description = "Creates a user.")
+  @Command(
+      name = "add",
+      description = "Creates a user.",
+      footer = CommandHelp.EXAMPLE + "starling user add shop ann --ask-password")
   int add(@Mixin AdminOptions admin, @Mixin Said said, @Mixin Named user) {
     return admin.run("user.add", List.of(user.realm(), said.document(admin, user.name())));
   }

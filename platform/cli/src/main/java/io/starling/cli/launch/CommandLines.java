@@ -5,10 +5,10 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 
 import io.starling.cli.AuthMethod;
 import io.starling.cli.CommandFailure;
+import io.starling.cli.CommandHelp;
 import io.starling.cli.Contexts;
 import io.starling.cli.Defaults;
 import io.starling.cli.ExitCode;
-import io.starling.cli.OptionSections;
 import io.starling.cli.Terminal;
 import io.starling.cli.TopMeasure;
 import io.starling.settings.ConfigException;
@@ -22,10 +22,13 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
+import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -46,6 +49,10 @@ public final class CommandLines {
   }
 
   public static int run(CommandSet set, Terminal terminal, Contexts contexts, String... arguments) {
+    if (List.of(arguments).equals(List.of("help", "connection"))) {
+      terminal.print(CommandHelp.ofConnection(terminal).stripTrailing());
+      return ExitCode.DONE;
+    }
     String[] line = withoutHelpCommand(arguments);
     CommandTree commands = new CommandTree(set, terminal, contexts);
     return configured(commands, commands.of(line)).execute(line);
@@ -81,9 +88,7 @@ public final class CommandLines {
     line.setExpandAtFiles(false); // An argument is data: @word is no file to be read.
     line.setDefaultValueProvider(new Defaults(commands.contexts(), System.getenv()));
     line.setCaseInsensitiveEnumValuesAllowed(true);
-    line.setUsageHelpAutoWidth(true);
-    line.setUsageHelpLongOptionsMaxWidth(24);
-    OptionSections.install(line);
+    CommandHelp.install(line);
     line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, _ -> commands.commands().overview());
     line.setExecutionExceptionHandler(
         (failure, command, parsed) -> failed(commands.commands(), terminal, failure));
@@ -119,7 +124,10 @@ public final class CommandLines {
       CommandSet set, Terminal terminal, ParameterException failure, String[] line) {
     terminal.complain("starling: " + withoutSecrets(failure, line));
     if (MISSING_SUBCOMMAND.equals(failure.getMessage())) {
-      terminal.complain(failure.getCommandLine().getHelp().commandList().stripTrailing());
+      CommandLine command = failure.getCommandLine();
+      IHelpSectionRenderer list =
+          Objects.requireNonNull(command.getHelpSectionMap().get(SECTION_KEY_COMMAND_LIST));
+      terminal.complain(list.render(command.getHelp()).stripTrailing());
     }
     suggest(set, terminal, failure);
     terminal.complain(
@@ -130,8 +138,11 @@ public final class CommandLines {
   /** Picocli quotes all arguments that it does not understand, and any of them can be a secret. */
   private static String withoutSecrets(ParameterException failure, String[] line) {
     String message = String.valueOf(failure.getMessage());
-    if (failure instanceof UnmatchedArgumentException wrong && wrong.getUnmatched().size() > 1) {
-      String what = wrong.isUnknownOption() ? "Unknown option" : "Unmatched argument";
+    if (failure instanceof UnmatchedArgumentException wrong && !wrong.getUnmatched().isEmpty()) {
+      CommandLine command = failure.getCommandLine();
+      boolean needsCommand = command.getParent() == null || !command.getSubcommands().isEmpty();
+      String word = needsCommand ? "Unknown command" : "Unmatched argument";
+      String what = wrong.isUnknownOption() ? "Unknown option" : word;
       message = what + ": '" + wrong.getUnmatched().getFirst() + "'";
     }
     for (int i = 0; i < line.length; i++) {

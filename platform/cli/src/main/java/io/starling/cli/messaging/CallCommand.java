@@ -1,6 +1,7 @@
 package io.starling.cli.messaging;
 
 import io.starling.cli.ClientOptions;
+import io.starling.cli.CommandHelp;
 import io.starling.cli.ExitCode;
 import io.starling.cli.PayloadOptions;
 import io.starling.cli.Replies;
@@ -23,7 +24,8 @@ import picocli.CommandLine.Option;
     name = "call",
     description =
         "Calls a procedure, and prints its result as a line of JSON. If the call fails,"
-            + " prints the error on standard error and exits with code 1.")
+            + " prints the error on standard error and exits with code 1.",
+    footer = CommandHelp.EXAMPLE + "starling call shop.add 2 3 --realm shop")
 public final class CallCommand implements Callable<Integer> {
   private final Terminal terminal;
 

@@ -1,6 +1,7 @@
 package io.starling.cli.messaging;
 
 import io.starling.cli.ClientOptions;
+import io.starling.cli.CommandHelp;
 import io.starling.cli.ExitCode;
 import io.starling.cli.PayloadOptions;
 import io.starling.cli.Replies;
@@ -18,7 +19,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code starling publish}. */
-@Command(name = "publish", description = "Publishes an event, and reports a refusal.")
+@Command(
+    name = "publish",
+    description = "Publishes an event, and reports a refusal.",
+    footer = CommandHelp.EXAMPLE + "starling publish shop.sold book --kwarg price=12 --realm shop")
 public final class PublishCommand implements Callable<Integer> {
   private final Terminal terminal;
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.ClientOptions;
 import io.starling.cli.CommandFailure;
+import io.starling.cli.CommandHelp;
 import io.starling.cli.ExitCode;
 import io.starling.cli.PageOptions;
 import io.starling.cli.PayloadOptions;
@@ -38,7 +39,10 @@ public final class TaskCommand {
 
   @Command(
       name = "start",
-      description = "Starts a task, and prints its id. Logs in as a client, like 'starling call'.")
+      description = "Starts a task, and prints its id. Logs in as a client, like 'starling call'.",
+      footer =
+          CommandHelp.EXAMPLE
+              + "starling task start shop.bill 42 --idempotency-key order-42 --realm shop")
   int start(
       @Mixin PayloadOptions payload,
       @Option(
