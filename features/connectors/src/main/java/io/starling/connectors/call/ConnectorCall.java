@@ -64,7 +64,7 @@ final class ConnectorCall {
   private final Reservation memory;
 
   /** A test can run on a node that makes no deliveries, where nothing would clear its failure. */
-  private final boolean isTest;
+  private boolean isTest;
 
   private final long startNanos = System.nanoTime();
   private @Nullable Response received;
@@ -83,7 +83,6 @@ final class ConnectorCall {
     this.call = call;
     this.loop = connector.loop();
     this.memory = connector.reserve();
-    this.isTest = WebhookBinding.isTest(call);
   }
 
   /** Starts the call, on the caller's loop. */
@@ -119,6 +118,7 @@ final class ConnectorCall {
   private void prepare(LongConsumer charge) {
     charge.accept(SHORT);
     Filled request = binding.request(call, charge);
+    isTest = WebhookBinding.isTest(call);
     if (!connector.share().tryAdd(memory.bytes())) {
       memory.close();
       connector.declineForMemory(call, procedure);
