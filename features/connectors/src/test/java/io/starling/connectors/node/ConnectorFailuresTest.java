@@ -302,7 +302,7 @@ class ConnectorFailuresTest {
     assertThat(webhookStatusAfterFive(500)).contains("state=blocked");
     site.service.on("answered500", _ -> Response.of(429, ""));
 
-    site.administer("webhook.test", "shop", "answered500");
+    deliverUntil("answered500", "status 429");
 
     assertThat(site.status("webhook-answered500")).contains("state=blocked", "status 429");
   }
@@ -310,16 +310,22 @@ class ConnectorFailuresTest {
   private static String webhookStatusAfterFive(int status) {
     String name = "answered" + status;
     site.service.on(name, _ -> Response.of(status, ""));
-    site.administer(
-        "webhook.add",
-        "shop",
-        Map.of("name", name, "topic", "com." + name, "url", site.service.url() + "/" + name));
+    addWebhook(name, "1h");
 
-    for (int i = 0; i < 5; i++) {
-      site.administer("webhook.test", "shop", name);
-    }
+    deliverUntil(name, "errors=([5-9]|\\d\\d)");
 
     return site.status("webhook-" + name);
+  }
+
+  /** Each round causes an attempt: of the event that waits, or else of a new one. */
+  private static void deliverUntil(String webhook, String statusPattern) {
+    patiently()
+        .untilAsserted(
+            () -> {
+              site.client.publish("com." + webhook, "event").join();
+              run("webhook", "resume", "shop", webhook);
+              assertThat(site.status("webhook-" + webhook)).containsPattern(statusPattern);
+            });
   }
 
   @ParameterizedTest

@@ -284,10 +284,15 @@ class WebhookRepairTest {
         .untilAsserted(
             () -> {
               webhook("resume shop named");
-              assertThat(site.administer("alarm.list").toString())
-                  .contains("webhook named in shop", "starling webhook attempts shop named")
-                  .doesNotContain("webhook-named");
+              assertThat(site.status("webhook-named")).contains("state=blocked");
             });
+    // Further attempts would turn the event into a dead letter.
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(site.administer("alarm.list").toString())
+                    .contains("webhook named in shop", "starling webhook attempts shop named")
+                    .doesNotContain("webhook-named"));
     URI metrics =
         URI.create(
             "http://" + site.node.node().listeners().get("admin-http").getFirst() + "/metrics");
