@@ -229,7 +229,7 @@ final class WritingAdministrator {
         isThere ? "grant.revoke" : "grant.create",
         List.of(realm, grant),
         Map.of(),
-        "",
+        uri,
         key,
         isThere ? null : grant,
         null,
