@@ -1,7 +1,6 @@
 package io.starling.gateway.oauth;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.router.port.Principal.Rights;
 import io.starling.security.authentication.Roles;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
@@ -129,9 +128,7 @@ public final class TokenIssuer {
     if (found == null || asked.stream().allMatch(name -> found.effectiveGroup(name) == null)) {
       return limit;
     }
-    Set<String> granted =
-        new HashSet<>(
-            Roles.groupsOf(found, new Rights(username, limit.isEmpty() ? Set.of("all") : limit)));
+    Set<String> granted = new HashSet<>(Roles.groupsWithin(found, username, limit));
     granted.retainAll(asked);
     if (granted.isEmpty()) {
       throw new OAuthException("invalid_scope", "the scope names no group that this login has");

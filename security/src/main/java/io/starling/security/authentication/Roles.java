@@ -105,6 +105,11 @@ public record Roles(String name, Set<String> groups) {
             .collect(Collectors.toSet());
   }
 
+  /** Returns the groups that a user has through some roles, or through all if none is named. */
+  public static Set<String> groupsWithin(Realm realm, String username, Set<String> roles) {
+    return groupsOf(realm, new Rights(username, roles.isEmpty() ? Set.of(ALL) : roles));
+  }
+
   private static Set<String> groupsOf(Realm realm, Role role) {
     Set<String> groups = new HashSet<>();
     for (Role held : Subjects.roles(realm, role)) {
