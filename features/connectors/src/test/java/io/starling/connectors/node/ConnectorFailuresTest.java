@@ -291,10 +291,10 @@ class ConnectorFailuresTest {
     assertThat(webhookStatusAfterFive(502)).contains("state=blocked");
 
     site.administer("consumer.pause", "shop", "webhook-answered502");
-    assertThat(site.status("webhook-answered502")).contains("state=idle", "status 502");
+    assertThat(statusAtRest("answered502")).contains("state=idle", "status 502");
 
     site.administer("consumer.resume", "shop", "webhook-answered502");
-    assertThat(site.status("webhook-answered502")).contains("state=blocked");
+    assertThat(statusAtRest("answered502")).contains("state=blocked");
   }
 
   @Test
@@ -304,7 +304,7 @@ class ConnectorFailuresTest {
 
     deliverUntil("answered500", "status 429");
 
-    assertThat(site.status("webhook-answered500")).contains("state=blocked", "status 429");
+    assertThat(statusAtRest("answered500")).contains("state=blocked", "status 429");
   }
 
   private static String webhookStatusAfterFive(int status) {
@@ -314,7 +314,12 @@ class ConnectorFailuresTest {
 
     deliverUntil(name, "errors=([5-9]|\\d\\d)");
 
-    return site.status("webhook-" + name);
+    return statusAtRest(name);
+  }
+
+  private static String statusAtRest(String webhook) {
+    return patiently()
+        .until(() -> site.status("webhook-" + webhook), it -> !it.contains("state=flowing"));
   }
 
   /** Each round causes an attempt: of the event that waits, or else of a new one. */
