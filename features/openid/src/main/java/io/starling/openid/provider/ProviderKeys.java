@@ -33,13 +33,10 @@ record ProviderKeys(
     @Key(doc = "The router reads this issuer's discovery document.") String issuer,
     @Key(doc = "The router's name at the provider.") String clientId,
     @Key(unset = "none", doc = "Omit it for a public client.") @Nullable Secret clientSecret,
-    @Key(
-            exposure = Exposure.PUBLIC,
-            doc = "The public address of the callback. Logins must start at the same host name.")
+    @Key(doc = "The public address of the callback. Logins must start at the same host name.")
         String redirectUri,
     @Key(
             unset = "the origin of `redirect_uri`",
-            exposure = Exposure.PUBLIC,
             doc =
                 "The pages to which the browser can be redirected after a login or logout. An entry"
                     + " that ends with `/` covers all paths below it.")

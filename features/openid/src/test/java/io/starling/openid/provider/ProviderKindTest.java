@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.kit.document.Reading;
-import io.starling.kit.document.Redaction;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,18 +18,6 @@ class ProviderKindTest {
 
   private static ProviderSettings parse(Object document) {
     return Reading.offline().parse(KIND, document);
-  }
-
-  @Test
-  void theUrlsThatBrowsersSeeAreShownWithTheirPaths() {
-    Map<String, Object> urls =
-        Map.of(
-            "redirect_uri",
-            "https://app.example.org/openid/com.shop/company/callback",
-            "return_urls",
-            List.of("https://app.example.org/checkout/"));
-
-    assertThat(Redaction.hide(KIND, urls)).isEqualTo(urls);
   }
 
   @ParameterizedTest
