@@ -1,7 +1,6 @@
 package io.starling.router.memory;
 
 import io.starling.wamp.message.Receivers;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +20,8 @@ final class AddressedEvents {
   private AddressedEvents() {}
 
   /**
-   * Removes the events beyond the limit that are no session's latest one.
+   * Removes the events beyond the limit that are no session's latest one, and then the oldest ones
+   * for session ids. Those sessions may have ended on any node, and must not fill the topic.
    *
    * @param entries events with receiver lists, the latest first
    */
@@ -29,14 +29,22 @@ final class AddressedEvents {
     if (entries.size() <= MAX) {
       return;
     }
-    List<Receivers> lists = new ArrayList<>();
-    entries.forEach(entry -> lists.add(Objects.requireNonNull(entry.event()).receivers()));
+    List<Receivers> lists = entries.stream().map(AddressedEvents::receivers).toList();
     for (int i = entries.size() - 1; i > 0 && entries.size() > MAX; i--) {
       if (isSuperseded(lists.get(i), lists.subList(0, i))) {
         entries.remove(i);
       }
     }
+    for (int i = entries.size() - 1; i > 0 && entries.size() > MAX; i--) {
+      if (receivers(entries.get(i)).eligible() != null) {
+        entries.remove(i);
+      }
+    }
     entries.subList(Math.min(KEPT_MAX, entries.size()), entries.size()).clear();
+  }
+
+  private static Receivers receivers(RetainedEntry entry) {
+    return Objects.requireNonNull(entry.event()).receivers();
   }
 
   /**

@@ -207,6 +207,26 @@ class RetentionScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void eventsForSessionsThatComeAndGoNeverRunOutOfRoom() {
+    play(JOINED);
+    retainForEach("eligible_authid", "al");
+    for (int request = 2; request < 12; request++) {
+      play(
+          """
+          S%1$d joins realm1 as guest/user
+          B -> [16, %1$d, {'retain': true, 'acknowledge': true, 'eligible': [$S%1$d]}, 'com.a', [%1$d]]
+          B <- [17, %1$d, *]
+          S%1$d -> [48, 1, {}, 'starling.topic.get', ['com.a']]
+          S%1$d <- [50, 1, {}, [{'args': [%1$d], ...}]]
+          S%1$d -> [6, {}, 'wamp.close.close_realm']
+          S%1$d <- [6, *, 'wamp.close.goodbye_and_out']
+          """
+              .formatted(request));
+    }
+    assertValueForAl("al");
+  }
+
+  @Test
   void updatesThatEachExcludeAnotherUserNeverRunOutOfRoom() {
     play(JOINED);
     retainForEach("exclude_authid", "u1", "u2", "u3", "u4", "u5", "u6", "u7", "u8", "u9", "al");
