@@ -42,6 +42,9 @@ TOOLS: list[Tool] = [
         'bench/gateway.py', 'Cost of HTTP API gateway requests, compared with nginx',
         Smallest('feature-benchmarks', 'cost', minutes=4, variables='REPETITIONS=1 DURATION=1', needs=[NODE, program('nginx'), program('wrk')])),
     Script(
+        'bench/payloads.py', 'Cost of a payload through the gateway, a connector and MCP, compared with WAMP',
+        Smallest('feature-benchmarks', '--records 200 --seconds 0.01', minutes=0.5, needs=[NODE, LIBRARIES, program('nginx')])),
+    Script(
         'scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library',
         Smallest('protocol-trials', 'examples webhooks', minutes=5, variables='EXAMPLES=^petstore.json', needs=[NODE, NPM])),
     Script(
