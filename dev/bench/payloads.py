@@ -1,27 +1,28 @@
 """Measures a node's CPU time for a JSON payload through each HTTP interface, compared with the same call over WAMP.
 
-    dev/run payloads [--records 5000 200 2] [--only result body] [--seconds 0.5] [--spaced]
+    dev/run payloads [--records 2 200 5000] [--only result body] [--megabytes 30] [--spaced]
 
-One client makes one request at a time. After a warm-up, the cases take turns for five rounds. It prints the medians, without the time of the JIT
-compiler. nginx serves the connector and `forward`, and is the peer of `forward`.
+One client makes one request at a time. Once the JIT compiler is quiet, the cases take turns for five rounds. It prints the medians, without the
+compiler's time. nginx serves the connector and `forward`, and is the peer of `forward`.
 """
 
 import argparse
 import json
 import signal
 import statistics
-import time
 from collections.abc import Callable
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from gateway import OPEN, Machine, api
-from harness.cpu import JAVA_OPTION, seconds_without_compiler
+from harness.cpu import JAVA_OPTION, compiler_seconds, seconds_without_compiler
 from harness.node import Node
 from harness.wire import CALL, RESULT, YIELD, RawSocket, Session, Stream, read_response
 
 ROUNDS = 5
-WARM_UP = 4
+WARM_UP_MAX = 20
+QUIET = 0.15  # The compiler's share in the last round of a warm-up
+OVERHEAD = 20_000  # A request costs about as much as this many bytes of payload.
 SMALL = b'{"ok":true}'
 MCP_VERSION = '2026-07-28'
 PEERS = {'result': 'wamp-result', 'body': 'wamp-body', 'connector': 'wamp-result', 'mcp': 'wamp-result', 'forward': 'nginx'}
@@ -102,12 +103,21 @@ def start(machine: Machine, upstream: str) -> Node:
     return node
 
 
-def microseconds(case: Case, seconds: float) -> float:
-    count, end, before = 0, time.monotonic() + seconds, seconds_without_compiler(case.pid)
-    while count == 0 or time.monotonic() < end:
+def microseconds(case: Case, requests: int) -> float:
+    before = seconds_without_compiler(case.pid)
+    for _ in range(requests):
         case.request()
-        count += 1
-    return (seconds_without_compiler(case.pid) - before) / count * 1e6
+    return (seconds_without_compiler(case.pid) - before) / requests * 1e6
+
+
+def measure(cases: dict[str, Case], node: Node, requests: int) -> dict[str, float]:
+    for _ in range(WARM_UP_MAX):
+        before = compiler_seconds([node.pid])
+        seconds = sum(microseconds(case, requests) for case in cases.values()) * requests / 1e6
+        if compiler_seconds([node.pid]) - before < QUIET * seconds:
+            break
+    rounds = [{name: microseconds(case, requests) for name, case in cases.items()} for _ in range(ROUNDS)]
+    return {name: statistics.median(costs[name] for costs in rounds) for name in cases}
 
 
 def main(options: argparse.Namespace) -> None:
@@ -136,8 +146,7 @@ def main(options: argparse.Namespace) -> None:
             chosen = dict.fromkeys(case for path in options.only for case in (PEERS[path], path))
             for case in chosen.keys() - {'body', 'wamp-body'}:
                 assert cases[case].request().count(b'TEA-') >= count, case
-            rounds = [{case: microseconds(cases[case], options.seconds) for case in chosen} for _ in range(WARM_UP + ROUNDS)][WARM_UP:]
-            costs = {case: statistics.median(costs[case] for costs in rounds) for case in chosen}
+            costs = measure({case: cases[case] for case in chosen}, node, max(1, int(options.megabytes * 1e6 / (len(payload) + OVERHEAD))))
             for path in options.only:
                 cost, peer = costs[path], costs[PEERS[path]]
                 print(f'| {len(payload):,} | {path} | {cost:,.0f} | {peer:,.0f} | {cost / peer:.1f} |', flush=True)
@@ -146,8 +155,8 @@ def main(options: argparse.Namespace) -> None:
 if __name__ == '__main__':
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument('--records', type=int, nargs='+', default=[5000, 200, 2], help='the payloads; a record has about 97 bytes')
+    parser.add_argument('--records', type=int, nargs='+', default=[2, 200, 5000], help='the payloads; a record has 98 bytes. Small ones come first, because they warm up the code of each request')
     parser.add_argument('--only', nargs='+', choices=PEERS, default=list(PEERS), help='the paths')
-    parser.add_argument('--seconds', type=float, default=0.5, help='the time of each case in each round')
+    parser.add_argument('--megabytes', type=float, default=30, help='the volume of each case in each round')
     parser.add_argument('--spaced', action='store_true', help="put spaces after commas and colons, as Python's json module does")
     main(parser.parse_args())

@@ -43,7 +43,7 @@ TOOLS: list[Tool] = [
         Smallest('feature-benchmarks', 'cost', minutes=4, variables='REPETITIONS=1 DURATION=1', needs=[NODE, program('nginx'), program('wrk')])),
     Script(
         'bench/payloads.py', 'Cost of a payload through the gateway, a connector and MCP, compared with WAMP',
-        Smallest('feature-benchmarks', '--records 200 --seconds 0.01', minutes=0.5, needs=[NODE, LIBRARIES, program('nginx')])),
+        Smallest('feature-benchmarks', '--records 200 --megabytes 0.1', minutes=0.5, needs=[NODE, LIBRARIES, program('nginx')])),
     Script(
         'scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library',
         Smallest('protocol-trials', 'examples webhooks', minutes=5, variables='EXAMPLES=^petstore.json', needs=[NODE, NPM])),
