@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class JsonScanner implements Scanner {
 
-  private static final int STOP = -1;
+  static final int STOP = -1;
 
   /** Longer strings are left to the reader, whose overhead then does not matter. */
   private static final int TEXT_MAX = 8 * Long.BYTES;
@@ -22,7 +22,7 @@ final class JsonScanner implements Scanner {
   private static final int DIGITS_MAX = 3 * Long.BYTES;
 
   /** More than the longest scalar or key that the scanner reads, with its punctuation. */
-  private static final int READ_AHEAD = TEXT_MAX + 2 * Long.BYTES;
+  static final int READ_AHEAD = TEXT_MAX + 2 * Long.BYTES;
 
   /** The distance from an opening bracket to its closing one, in ASCII. */
   private static final int TO_CLOSING = '}' - '{';
@@ -86,7 +86,7 @@ final class JsonScanner implements Scanner {
     return colon != STOP && bytes[colon] == ':' ? colon + 1 : STOP;
   }
 
-  private static int text(byte[] bytes, int quote) {
+  static int text(byte[] bytes, int quote) {
     int i = quote + 1;
     long stops = JsonStrings.special(Utf8.word(bytes, i));
     while (stops == 0) {
@@ -100,7 +100,7 @@ final class JsonScanner implements Scanner {
     return bytes[i] == '"' ? i + 1 : STOP;
   }
 
-  private static int literal(byte[] bytes, int from) {
+  static int literal(byte[] bytes, int from) {
     int four = (int) Utf8.word(bytes, from);
     if (four == TRUE || four == NULL) {
       return from + 4;
@@ -109,13 +109,13 @@ final class JsonScanner implements Scanner {
   }
 
   /** Passes a number up to its exponent, at which the scanner then stops. */
-  private static int number(byte[] bytes, int from) {
+  static int number(byte[] bytes, int from) {
     int i = bytes[from] == '-' ? from + 1 : from;
     i = bytes[i] == '0' ? i + 1 : digits(bytes, i);
     return i != STOP && bytes[i] == '.' ? digits(bytes, i + 1) : i;
   }
 
-  private static int digits(byte[] bytes, int from) {
+  static int digits(byte[] bytes, int from) {
     int i = from;
     long stops = nonDigits(Utf8.word(bytes, i));
     while (stops == 0) {

@@ -29,12 +29,12 @@ final class ValueReader {
   /** Messages are made of small dicts, whose tables would take most of the memory. */
   private static final int FEW = 4;
 
-  private static final int DICT = 88;
+  static final int DICT = 88;
   private static final int PAIR = 40;
-  private static final int LIST = 64;
-  private static final int ELEMENT = 8;
-  private static final int TEXT = 48;
-  private static final int NUMBER = 16;
+  static final int LIST = 64;
+  static final int ELEMENT = 8;
+  static final int TEXT = 48;
+  static final int NUMBER = 16;
 
   private final boolean mayBeBinaryText;
   private final boolean refusesRepeatedKeys;
@@ -136,7 +136,11 @@ final class ValueReader {
 
   /** Returns what a pair takes without its value. */
   static long pair(String key) {
-    return (long) PAIR + TEXT + key.length();
+    return pair(key.length());
+  }
+
+  static long pair(int keyChars) {
+    return (long) PAIR + TEXT + keyChars;
   }
 
   static String key(TokenReader in) {
