@@ -43,6 +43,7 @@ public record Context(Map<String, ?> names, LongConsumer memory) {
       case Collection<?> list -> list.forEach(this::written);
       case String text -> take(Sizes.encoded(text));
       case byte[] octets -> take(Sizes.encoded(octets));
+      case EncodedJson json -> take(json.contentSize());
       case null, default -> {}
     }
     return value;

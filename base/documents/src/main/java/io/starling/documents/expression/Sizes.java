@@ -23,7 +23,15 @@ public final class Sizes {
   private static final long LIST = 64;
   private static final long TEXT = 48;
 
+  /** Small objects share their names, large ones have each their own. */
+  private static final int OFTEN_ALIKE = 16;
+
   private Sizes() {}
+
+  /** Returns a parsed member without its value. The position is the number of members before it. */
+  public static long member(int position, int nameLength) {
+    return MEMBER + (position < OFTEN_ALIKE ? 0 : 2 * text(nameLength));
+  }
 
   /** Returns an object without the values of its members. */
   public static long object(int members) {
@@ -49,7 +57,7 @@ public final class Sizes {
         size += 1;
       } else if (c < ' ') {
         size += 5;
-      } else if (c > '~') {
+      } else if (c > 0x7F) {
         size += 2;
       }
     }

@@ -46,9 +46,6 @@ public final class Json {
   /** Large documents are made of small objects, whose tables would take most of the memory. */
   private static final int FEW = 4;
 
-  /** Small objects share their names, large ones have each their own. */
-  private static final int OFTEN_ALIKE = 16;
-
   private static final int DIGITS_MAX = 100;
   private static final int LENGTH_MAX = 64 << 20;
   private static final char BINARY = '\0';
@@ -335,7 +332,7 @@ public final class Json {
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String key = parser.currentName();
       parser.nextToken();
-      memory.accept(Sizes.MEMBER + (dict.size() < OFTEN_ALIKE ? 0 : 2 * Sizes.text(key.length())));
+      memory.accept(Sizes.member(dict.size(), key.length()));
       dict.put(key, value(parser, memory, isLenient));
     }
     return dict;

@@ -6,6 +6,7 @@ import io.starling.client.session.OpenCall;
 import io.starling.client.session.OpenInvocation;
 import io.starling.client.session.SessionEnd;
 import io.starling.client.session.SessionObserver;
+import io.starling.documents.expression.EncodedJson;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.LimitExceeded;
@@ -220,14 +221,19 @@ public final class ActingSession {
     return running;
   }
 
+  /** Returns whether limits, such as a payload size or a rate, may apply to it. */
+  public boolean hasQuota() {
+    SessionHandle joined = handle;
+    return joined == null || joined.hasQuota();
+  }
+
   /**
    * Counts a request that sends no message against the session's rate limits; from any thread.
    *
    * @return fails with {@link ApiError} if the request must be refused
    */
   public CompletableFuture<?> admit() {
-    SessionHandle joined = handle;
-    if (joined != null && !joined.hasQuota() && isOpen()) { // Saves the hop to its loop.
+    if (!hasQuota() && isOpen()) { // Saves the hop to its loop.
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
@@ -289,12 +295,29 @@ public final class ActingSession {
       CallOptions options,
       Consumer<CallOutcome.Result> progress,
       ValueMemory.Share memory) {
+    return start(procedure, payload, options, progress, memory, false);
+  }
+
+  /**
+   * Like {@link #start(Uri, Payload, CallOptions, Consumer, ValueMemory.Share)}.
+   *
+   * @param passesJson whether a sole result may stay an {@link EncodedJson}, because the caller
+   *     only passes it on
+   */
+  public RunningCall start(
+      Uri procedure,
+      Payload payload,
+      CallOptions options,
+      Consumer<CallOutcome.Result> progress,
+      ValueMemory.Share memory,
+      boolean passesJson) {
     RunningCall running = new RunningCall();
     request(
         new Request(
             running.outcome(),
             result -> PendingOutcome.passProgress(result, memory, progress),
             memory,
+            passesJson,
             calling(procedure, payload, options, running)),
         false);
     return running;
@@ -372,6 +395,7 @@ public final class ActingSession {
       CompletableFuture<CallOutcome> outcome,
       Consumer<Payload> progress,
       LongConsumer memory,
+      boolean passesJson,
       BiConsumer<ActingSession, PendingOutcome> sending) {}
 
   private void request(
@@ -382,7 +406,7 @@ public final class ActingSession {
         result -> {
           throw new IllegalStateException("progressive results were not requested");
         };
-    request(new Request(outcome, progress, memory, sending), false);
+    request(new Request(outcome, progress, memory, false, sending), false);
   }
 
   private void request(Request request, boolean isRepeated) {
@@ -411,7 +435,12 @@ public final class ActingSession {
       request.sending.accept(
           this,
           new PendingOutcome(
-              request.outcome, this::answered, request.progress, request.memory, owner::work));
+              request.outcome,
+              this::answered,
+              request.progress,
+              request.memory,
+              owner::work,
+              request.passesJson));
     } catch (IllegalArgumentException unsound) { // Nothing was sent.
       request.outcome.completeExceptionally(ApiError.ofArgument(unsound));
     } catch (RuntimeException bug) {

@@ -3,6 +3,7 @@ package io.starling.kit.session;
 import io.starling.client.session.CallListener;
 import io.starling.client.session.RequestListener;
 import io.starling.client.session.SessionEnd;
+import io.starling.documents.expression.EncodedJson;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.ValueMemory;
@@ -25,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +40,15 @@ import org.jspecify.annotations.Nullable;
  * @param progress takes results that are not the last one
  * @param memory is told what their values take, before they are made
  * @param elsewhere does what takes long on another thread, or the second thing when it cannot
+ * @param passesJson whether a sole result may stay an {@link EncodedJson}
  */
 record PendingOutcome(
     CompletableFuture<CallOutcome> outcome,
     Runnable ended,
     Consumer<Payload> progress,
     LongConsumer memory,
-    BiConsumer<Runnable, Runnable> elsewhere)
+    BiConsumer<Runnable, Runnable> elsewhere,
+    boolean passesJson)
     implements CallListener {
 
   /** Longer ones are read on other threads: an event loop has other clients. */
@@ -53,15 +56,26 @@ record PendingOutcome(
 
   @Override
   public void answered(Result reply) {
-    complete(reply.payload(), CallOutcome.Result::new, ApiError::ofLostAnswer);
+    complete(reply.payload(), this::result, ApiError::ofLostAnswer);
+  }
+
+  private CallOutcome result(Payload payload) {
+    EncodedJson passed = passesJson ? PassedJson.ofSoleArgument(payload, memory) : null;
+    return passed == null
+        ? new CallOutcome.Result(args(payload, memory), kwargs(payload, memory))
+        : new CallOutcome.Result(List.of(passed), Map.of());
   }
 
   @Override
   public void refused(Error error) {
     complete(
         error.payload(),
-        (args, kwargs) ->
-            new CallOutcome.Failure(error.error(), args, kwargs, error.details().isUndelivered()),
+        payload ->
+            new CallOutcome.Failure(
+                error.error(),
+                args(payload, memory),
+                kwargs(payload, memory),
+                error.details().isUndelivered()),
         UnaryOperator.identity());
   }
 
@@ -71,15 +85,13 @@ record PendingOutcome(
    * @param unread makes the error of there being no room for it
    */
   private void complete(
-      Payload payload,
-      BiFunction<List<@Nullable Object>, Map<String, @Nullable Object>, CallOutcome> made,
-      UnaryOperator<ApiError> unread) {
+      Payload payload, Function<Payload, CallOutcome> made, UnaryOperator<ApiError> unread) {
     ended.run();
     attempt(
         () -> {
           Payload readable = readable(payload);
           if (readable.size() <= LARGE) {
-            read(readable, made);
+            outcome.complete(made.apply(readable));
           } else {
             readElsewhere(readable, made, unread);
           }
@@ -108,20 +120,12 @@ record PendingOutcome(
     }
   }
 
-  private void read(
-      Payload payload,
-      BiFunction<List<@Nullable Object>, Map<String, @Nullable Object>, CallOutcome> made) {
-    outcome.complete(made.apply(args(payload, memory), kwargs(payload, memory)));
-  }
-
   private void readElsewhere(
-      Payload payload,
-      BiFunction<List<@Nullable Object>, Map<String, @Nullable Object>, CallOutcome> made,
-      UnaryOperator<ApiError> unread) {
+      Payload payload, Function<Payload, CallOutcome> made, UnaryOperator<ApiError> unread) {
     memory.accept(payload.size());
     Payload kept = payload.onHeap();
     elsewhere.accept(
-        () -> attempt(() -> read(kept, made), unread),
+        () -> attempt(() -> outcome.complete(made.apply(kept)), unread),
         () -> outcome.completeExceptionally(unread.apply(ApiError.busy(SessionPool.TOO_MANY))));
   }
 

@@ -197,7 +197,12 @@ public final class UserSession implements AutoCloseable {
       Consumer<PendingOutcome> sending) {
     PendingOutcome pending =
         new PendingOutcome(
-            outcome, () -> {}, _ -> {}, resultMemory, (work, _) -> Thread.startVirtualThread(work));
+            outcome,
+            () -> {},
+            _ -> {},
+            resultMemory,
+            (work, _) -> Thread.startVirtualThread(work),
+            false);
     boolean isAccepted =
         local.execute(
             () -> {
