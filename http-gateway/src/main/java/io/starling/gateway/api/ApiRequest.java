@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Context;
+import io.starling.documents.expression.EncodedJson;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.json.Json;
@@ -342,13 +343,23 @@ final class ApiRequest {
   private CompletableFuture<CallOutcome> called(Action.Call call) {
     ActingSession caller = Objects.requireNonNull(session);
     Uri procedure = Arguments.uri(call.procedure(), context);
-    Payload payload = encoded(Arguments.payload(call.arguments(), context));
+    Payload payload =
+        request.get("body") instanceof EncodedJson passed
+            ? Arguments.payload(call.arguments(), passed, context)
+            : encoded(Arguments.payload(call.arguments(), context));
     CallOptions said = Arguments.callOptions(call.arguments(), operation.timeout(), context);
     CallOptions options = RunningCall.cancelableWhileWaiting(traced(said));
     long retries = Arguments.retries(call.retries(), context);
     Supplier<CompletableFuture<CallOutcome>> attempt =
         () -> {
-          RunningCall running = caller.start(procedure, payload, options, workBudget.memory());
+          RunningCall running =
+              caller.start(
+                  procedure,
+                  payload,
+                  options,
+                  _ -> {},
+                  workBudget.memory(),
+                  operation.passing().result());
           responder.exchange().onAbandoned(running::cancel);
           return running.outcome();
         };
@@ -445,13 +456,23 @@ final class ApiRequest {
     if (isWrapped) {
       octets = Bodies.formPayload(octets, workBudget);
     }
-    request.put(
-        "body",
-        delivery == null
-            ? Bodies.read(octets, contentType, workBudget)
-            : Bodies.readWebhook(octets, contentType, workBudget));
+    request.put("body", bodyValue(octets, contentType));
     hasReadBody = true;
     body.forget();
+  }
+
+  private @Nullable Object bodyValue(byte[] octets, String contentType) {
+    if (delivery != null) {
+      return Bodies.readWebhook(octets, contentType, workBudget);
+    }
+    // A short body must meet limits.nesting, and a quota counts a long one by its size in CBOR.
+    boolean isPassed =
+        operation.passing().body()
+            && !workBudget.isShort()
+            && !Objects.requireNonNull(session).hasQuota();
+    return isPassed
+        ? Bodies.readPassed(octets, contentType, workBudget)
+        : Bodies.read(octets, contentType, workBudget);
   }
 
   private void forward(Action.Forward forward) {

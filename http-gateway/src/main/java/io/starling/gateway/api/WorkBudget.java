@@ -65,7 +65,7 @@ final class WorkBudget implements LongConsumer {
   }
 
   /** Returns the memory alone, for what others make for the request. */
-  LongConsumer memory() {
+  ValueMemory.Share memory() {
     return memory;
   }
 

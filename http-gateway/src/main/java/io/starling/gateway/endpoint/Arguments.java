@@ -1,8 +1,10 @@
 package io.starling.gateway.endpoint;
 
 import io.starling.documents.expression.Context;
+import io.starling.documents.expression.EncodedJson;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
+import io.starling.kit.session.PassedJson;
 import io.starling.settings.Durations;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
@@ -47,6 +49,15 @@ public final class Arguments {
     return Payload.of(
         context.written(list(arguments.args(), context)),
         context.written(map("kwargs", arguments.kwargs(), context)));
+  }
+
+  /** Returns the encoded arguments of a request whose body has not been parsed. */
+  public static Payload payload(Endpoint.Arguments arguments, EncodedJson body, Context context) {
+    boolean isArgs = Passing.isBody(arguments.args()) && body.isList();
+    boolean isKwargs = Passing.isBody(arguments.kwargs()) && !body.isList();
+    return PassedJson.payload(
+        context.written(isArgs ? body : list(arguments.args(), context)),
+        context.written(isKwargs ? body : map("kwargs", arguments.kwargs(), context)));
   }
 
   public static CallOptions callOptions(

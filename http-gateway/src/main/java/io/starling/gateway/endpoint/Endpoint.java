@@ -50,7 +50,8 @@ public record Endpoint(
       @Nullable Reply onError,
       Conditions conditions,
       Expression timeout,
-      long bodyMax) {}
+      long bodyMax,
+      Passing passing) {}
 
   /** How an answer is made of what came. */
   public record Reply(

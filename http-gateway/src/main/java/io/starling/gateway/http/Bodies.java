@@ -2,11 +2,13 @@ package io.starling.gateway.http;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.starling.documents.expression.EncodedJson;
 import io.starling.documents.expression.Sizes;
 import io.starling.documents.json.Json;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.ContentCodings;
 import io.starling.kit.files.MediaTypes;
+import io.starling.kit.session.PassedJson;
 import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.UrlEncoded;
 import io.starling.wamp.message.ProtocolViolation;
@@ -70,6 +72,19 @@ public final class Bodies {
           sound("the form ", () -> fields(MultipartForm.read(octets, contentType, memory)));
       default -> textOrOctets(octets);
     };
+  }
+
+  /** Like {@link #read}, for a body that is only passed on. It may stay an {@link EncodedJson}. */
+  public static @Nullable Object readPassed(
+      byte[] octets, String contentType, LongConsumer memory) {
+    String mediaType = MediaTypes.withoutParameters(contentType);
+    EncodedJson passed =
+        mediaType.isEmpty() || isJson(mediaType) ? PassedJson.ofDocument(octets, memory) : null;
+    if (passed == null) {
+      return read(octets, contentType, memory);
+    }
+    memory.accept(octets.length);
+    return passed;
   }
 
   /** Reads a verified webhook's body. Its sender cannot avoid strings that start with U+0000. */
@@ -158,6 +173,9 @@ public final class Bodies {
 
   /** Writes a value as JSON. */
   public static byte[] json(@Nullable Object value) {
+    if (value instanceof EncodedJson passed) {
+      return passed.utf8();
+    }
     ByteArrayOutputStream octets = new ByteArrayOutputStream(256);
     try {
       Json.write(value, octets);
@@ -169,6 +187,8 @@ public final class Bodies {
 
   /** Writes a value as MessagePack. */
   public static byte[] messagePack(@Nullable Object value) {
-    return PACKED.get().write(value);
+    return PACKED
+        .get()
+        .write(value instanceof EncodedJson passed ? PassedJson.forWamp(passed) : value);
   }
 }

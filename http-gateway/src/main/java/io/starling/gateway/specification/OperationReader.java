@@ -15,6 +15,7 @@ import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.gateway.endpoint.Endpoint.Security;
 import io.starling.gateway.endpoint.Forwarding;
+import io.starling.gateway.endpoint.Passing;
 import io.starling.gateway.endpoint.RequestFacts;
 import io.starling.gateway.endpoint.SignatureCheck;
 import io.starling.gateway.endpoint.StatusCodes;
@@ -66,14 +67,17 @@ final class OperationReader {
         done instanceof Action.StartTask && !(security instanceof Security.Signed)
             ? TaskPaths.accepted(reply(keys.response().onResult(), TaskPaths.BODY))
             : reply(keys.response().onResult(), body);
-    ApiKeys.ReplyKeys onError = keys.response().onError();
+    ApiKeys.ReplyKeys errorKeys = keys.response().onError();
+    Reply onError = errorKeys == null ? null : reply(errorKeys, body);
+    Expression timeout = orDefault(action == null ? null : action.timeouts().timeout(), "timeout");
     return new Operation(
         done,
         onResult,
-        onError == null ? null : reply(onError, body),
+        onError,
         Conditions.of(onResult),
-        orDefault(action == null ? null : action.timeouts().timeout(), "timeout"),
-        bodyMax(keys));
+        timeout,
+        bodyMax(keys),
+        Passing.of(done, onResult, onError, timeout));
   }
 
   private long bodyMax(ApiKeys.Method keys) {

@@ -13,6 +13,7 @@ import io.starling.gateway.endpoint.Endpoint.Action.UseTask.Verb;
 import io.starling.gateway.endpoint.Endpoint.Media;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
+import io.starling.gateway.endpoint.Passing;
 import io.starling.transport.http.SentEvents;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,6 +87,7 @@ public final class TaskPaths {
 
   private static Operation operation(Verb verb, Action.StartTask start, Reply reply, Level level) {
     Action action = new Action.UseTask(verb, start.procedure());
-    return new Operation(action, reply, null, Conditions.of(reply), level.defaultOf("timeout"), 0);
+    return new Operation(
+        action, reply, null, Conditions.of(reply), level.defaultOf("timeout"), 0, Passing.NOTHING);
   }
 }

@@ -8,6 +8,7 @@ import io.starling.gateway.endpoint.Endpoint.Action.Token.Kind;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.gateway.endpoint.Endpoint.Security;
+import io.starling.gateway.endpoint.Passing;
 import io.starling.gateway.endpoint.PathTable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,7 +85,8 @@ final class TokenPaths {
             null,
             new Conditions(List.of(), null),
             nothing,
-            BODY_MAX);
+            BODY_MAX,
+            Passing.NOTHING);
     return new Endpoint(
         served.specification(),
         served.realm(),
