@@ -22,6 +22,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -280,6 +282,54 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     link.release();
     Thread.sleep(MOMENT);
     assertThat(received.get("value")).containsExactly(FIRST);
+  }
+
+  /** The successor's messages wait for the will, even if it closes its connection first. */
+  @ParameterizedTest
+  @CsvSource({"1,0", "3,0", "3,160"})
+  void aDeviceConnectsAndSubscribesWhileItsWillIsDelayed(int loopCount, int clusterSeconds)
+      throws Exception {
+    startWith(loopCount);
+    Thread.sleep(Duration.ofSeconds(clusterSeconds));
+    for (Host next : fleet.hosts) {
+      String topic = topic("status");
+      new Device(other, "w" + topic, observer(topic, FIRST, SECOND)).subscribe(topic);
+      withWill(origin, topic, 0);
+      steps.add(
+          () -> {
+            Device device = new Device(next, topic, _ -> {});
+            device.publish(topic, 1, false, SECOND);
+            device.subscribe("com/commands");
+            device.close();
+          });
+    }
+
+    link.hold(origin, selectionOf("realm"));
+    List<Future<?>> running = steps.stream().<Future<?>>map(step -> inBackground(step)).toList();
+    Thread.sleep(Duration.ofSeconds(4));
+    assertThat(running).as("CONNECT and SUBSCRIBE").allMatch(Future::isDone);
+
+    Thread.sleep(DELAY);
+    link.release();
+    Thread.sleep(MOMENT);
+    assertThat(received).isEqualTo(expected);
+  }
+
+  @Test
+  void aBurstThatWaitsForAWillIsNotLost() throws Exception {
+    startWith(3);
+    List<Integer> all = IntStream.rangeClosed(FIRST, 3000).boxed().toList();
+    new Device(other, "watcher", observer("burst")).subscribe("com/burst");
+    withWill(origin, "com/burst", 0);
+
+    link.hold(origin, selectionOf("realm"));
+    Device device = new Device(other, "com/burst", _ -> {});
+    all.stream().skip(1).forEach(value -> device.publish("com/burst", 0, false, value));
+    Thread.sleep(DELAY);
+    link.release();
+    Thread.sleep(MOMENT.multipliedBy(4));
+
+    assertThat(received.get("burst")).isEqualTo(all);
   }
 
   @ParameterizedTest

@@ -58,6 +58,12 @@ public interface Client {
   /** The connection is the only one with its client id. {@link Exchanges#start} follows. */
   void admitted(Welcome welcome);
 
+  /** Precedes {@link #admitted} if the will of an earlier connection has not reached all nodes. */
+  default void pausePublishing() {}
+
+  /** The wills of all earlier connections have reached all nodes. */
+  default void resumePublishing() {}
+
   /** The connection must close. {@link Connections#release} follows. */
   void evicted(Eviction reason);
 

@@ -2,6 +2,7 @@ package io.starling.mqtt.persistent;
 
 import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.persistent.replica.LogicalClock;
+import io.starling.mqtt.persistent.replica.PeerMessage.Claim;
 import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.DelayedWill;
@@ -145,7 +146,7 @@ public final class Connections {
       return;
     }
     switch (result) {
-      case LOCATED -> openAfterWills(attachment, request);
+      case LOCATED -> open(attachment, request);
       case OUTDATED -> claim(attachment, request);
       case UNDECIDED -> claimFromAll(attachment, request);
       case FAILED -> evict(attachment, Client.Eviction.UNAVAILABLE);
@@ -153,11 +154,17 @@ public final class Connections {
   }
 
   private void claimFromAll(Attachment attachment, Attachment.Request request) {
+    announce(attachment, then(attachment, () -> open(attachment, request)));
+  }
+
+  /** Sends a claim to all nodes. Their answers follow their reports of wills in transit. */
+  private void announce(Attachment attachment, Consumer<Boolean> then) {
+    Claim claim = new Claim(attachment.id, attachment.stamp, attachment.routerSession, true);
     if (!replica.peers().isAlone() || !replica.peers().isComplete()) {
-      claims.remember(attachment.claim());
+      claims.remember(claim);
     }
-    replica.peers().probes().announce(attachment.claim());
-    replica.barrier(then(attachment, () -> openAfterWills(attachment, request)));
+    replica.peers().probes().announce(claim);
+    replica.barrier(then);
   }
 
   /** Returns a callback that continues unless the connection is gone or the wait has failed. */
@@ -174,35 +181,6 @@ public final class Connections {
     };
   }
 
-  /**
-   * The claim is repeated after another node's will, because that node may have queued it since. A
-   * node that stops reports no arrival, so this node also waits for its events.
-   */
-  private void openAfterWills(Attachment attachment, Attachment.Request request) {
-    Runnable claimAgain = unlessClosed(attachment, () -> claim(attachment, request));
-    ReportedWills reported = router.reportedWills();
-    String reporter = reported.reporterOf(attachment.id);
-    if (wills.contains(attachment.id)) {
-      wills.afterArrival(
-          attachment.id, unlessClosed(attachment, () -> openAfterWills(attachment, request)));
-    } else if (reporter != null) {
-      host.afterEventsOf(
-          reporter,
-          request.owner().realm(),
-          () -> host.later(() -> reported.afterArrival(attachment.id, claimAgain)));
-    } else {
-      open(attachment, request);
-    }
-  }
-
-  private static Runnable unlessClosed(Attachment attachment, Runnable next) {
-    return () -> {
-      if (!attachment.isClosed()) {
-        next.run();
-      }
-    };
-  }
-
   private void open(Attachment attachment, Attachment.Request request) {
     Mailbox mailbox = replica.table().find(attachment.id);
     SessionRecord stored = mailbox == null ? null : mailbox.record();
@@ -213,7 +191,7 @@ public final class Connections {
     } else if (replica.table().displaced().contains(attachment.id)) {
       evict(attachment, Client.Eviction.UNAVAILABLE);
     } else if (earlier == null && request.expirySeconds() == 0) {
-      admit(attachment, Client.Welcome.CLEAN);
+      admit(attachment, request, Client.Welcome.CLEAN);
     } else if (replica.failure() != null
         || (stored != null && !stored.owner().isSameClient(request.owner()))
         || user == UserMatch.UNDECIDED) {
@@ -244,8 +222,11 @@ public final class Connections {
       replica.write(
           new Change.Update(
               attachment.id, earlier.withoutWill(earlier.version().by(host.origin()))));
-      publishWill(attachment.id, earlier.owner(), will, () -> {});
-      openAfterWills(attachment, request);
+      // The steward removes a due will from the record only when that will has arrived.
+      if (!isDue(earlier.willMillis()) || !hasWillInTransit(attachment.id)) {
+        publishWill(attachment.id, earlier.owner(), will, () -> {});
+      }
+      open(attachment, request);
       return;
     }
     if (earlier != null) {
@@ -261,7 +242,8 @@ public final class Connections {
     if (request.expirySeconds() > 0) {
       store(attachment, request, null);
     } else {
-      replica.whenCommitted(then(attachment, () -> admit(attachment, Client.Welcome.CLEAN)));
+      replica.whenCommitted(
+          then(attachment, () -> admit(attachment, request, Client.Welcome.CLEAN)));
     }
   }
 
@@ -297,7 +279,7 @@ public final class Connections {
             mailbox.progress().receipts().unreleased().stream()
                 .filter(receipt -> receipt.isCoveredBy(replica.table().seen()))
                 .toList());
-    replica.whenCommitted(then(attachment, () -> admit(attachment, welcome)));
+    replica.whenCommitted(then(attachment, () -> admit(attachment, request, welcome)));
   }
 
   /** A session that this node has never seen can exist on the other side of a network partition. */
@@ -328,9 +310,47 @@ public final class Connections {
     replica.write(new Change.Update(attachment.id, record));
   }
 
-  private static void admit(Attachment attachment, Client.Welcome welcome) {
+  private void admit(Attachment attachment, Attachment.Request request, Client.Welcome welcome) {
     attachment.state = Attachment.State.OPEN;
+    if (hasWillInTransit(attachment.id)) {
+      attachment.client.pausePublishing();
+      resumeAfterWills(attachment, request.owner().realm());
+    }
     attachment.client.admitted(welcome);
+  }
+
+  private boolean hasWillInTransit(long id) {
+    return wills.contains(id) || router.reportedWills().reporterOf(id) != null;
+  }
+
+  /**
+   * The claim is repeated after another node's will, because that node may have queued it since, or
+   * may only have been interrupted. A node that stops reports no arrival, so this node also waits
+   * for its events.
+   */
+  private void resumeAfterWills(Attachment attachment, String realm) {
+    Runnable again = unlessReleased(attachment, () -> resumeAfterWills(attachment, realm));
+    Runnable claimAgain = unlessReleased(attachment, () -> announce(attachment, _ -> again.run()));
+    ReportedWills reported = router.reportedWills();
+    String reporter = reported.reporterOf(attachment.id);
+    if (wills.contains(attachment.id)) {
+      wills.afterArrival(attachment.id, again);
+    } else if (reporter != null) {
+      host.afterEventsOf(
+          reporter,
+          realm,
+          () -> host.later(() -> reported.afterArrival(attachment.id, claimAgain)));
+    } else {
+      attachment.client.resumePublishing();
+    }
+  }
+
+  private static Runnable unlessReleased(Attachment attachment, Runnable next) {
+    return () -> {
+      if (attachment.state != Attachment.State.RELEASED) {
+        next.run();
+      }
+    };
   }
 
   /**

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The other nodes' {@link WillsInTransit} that this node's claims must wait for. */
+/** The other nodes' {@link WillsInTransit} that this node's connections must wait for. */
 final class ReportedWills {
 
   private final Peers peers;

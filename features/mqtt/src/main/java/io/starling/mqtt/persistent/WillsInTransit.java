@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * The wills that this node has published, and that have not reached all nodes, by session. No
- * connection of such a session opens on any node, so its messages cannot overtake the will. A node
- * that claims the session gets a report, and keeps it in its {@link ReportedWills}.
+ * The wills that this node has published, and that have not reached all nodes, by session. A new
+ * connection of such a session publishes nothing on any node, so it cannot overtake the will. A
+ * node that claims the session gets a report, and keeps it in its {@link ReportedWills}.
  */
 final class WillsInTransit {
 

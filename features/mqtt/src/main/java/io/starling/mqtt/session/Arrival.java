@@ -56,7 +56,7 @@ final class Arrival {
 
   /**
    * Runs on the loop of the previous session, once that has handled the packets it has read. The
-   * fence lets its last events precede this client's, and the store waits for its will.
+   * fence lets its last events precede this client's, and the store watches its will.
    */
   private void takeOver(MqttSession previous) {
     try {

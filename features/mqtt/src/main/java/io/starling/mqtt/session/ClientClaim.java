@@ -42,7 +42,7 @@ final class ClientClaim implements Client {
     return () -> session.link().execute(action);
   }
 
-  /** Keeps new connections waiting until the will has reached all nodes. */
+  /** Keeps the messages of new connections waiting until the will has reached all nodes. */
   void willPublished() {
     execute(store -> store.connections().willPublished(attachment));
     session
@@ -66,6 +66,16 @@ final class ClientClaim implements Client {
               Objects.requireNonNull(arrival).admitted(welcome, role);
               arrival = null;
             });
+  }
+
+  @Override
+  public void pausePublishing() {
+    session.link().execute(() -> session.inbound().pause());
+  }
+
+  @Override
+  public void resumePublishing() {
+    session.link().execute(() -> session.inbound().resume());
   }
 
   @Override

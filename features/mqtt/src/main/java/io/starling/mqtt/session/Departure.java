@@ -6,9 +6,9 @@ import io.starling.router.loop.Timer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the router's session after its connection is gone: until a dynamic authorizer has decided
- * on the client's last messages, and until the other nodes have confirmed that the client has not
- * connected to one of them. Only then is its will published.
+ * Keeps the router's session after its connection is gone: until the client's last messages are
+ * routed, and until the other nodes have confirmed that the client has not connected to one of
+ * them. Only then is its will published.
  */
 final class Departure extends Timer {
 
@@ -24,7 +24,7 @@ final class Departure extends Timer {
     if (session.hasEnded()) {
       return;
     }
-    if (session.handle().isWaiting()) {
+    if (session.hasWaitingMessages()) {
       session.router().timers().schedule(this, session.now() + RECHECK_NANOS);
     } else if (session.hasWill() && !session.realm().service().sessions().store().isAlone()) {
       session.handle().withdraw();

@@ -14,7 +14,9 @@ import io.starling.router.port.Fate;
 import io.starling.router.port.RefusalKind;
 import io.starling.wamp.message.Ids;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,9 @@ final class Inbound {
 
   /** A client with more unacknowledged bytes is not read from, whatever its window. */
   private static final long UNACKNOWLEDGED_BYTES_MAX = 1 << 20;
+
+  /** A client with more paused messages is not read from. */
+  private static final long PAUSED_BYTES_MAX = 256 << 10;
 
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -53,6 +58,8 @@ final class Inbound {
     }
   }
 
+  private record Paused(MqttMessage message, @Nullable Pending entry) {}
+
   private final MqttSession session;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>(1);
   private long pendingBytes;
@@ -71,6 +78,12 @@ final class Inbound {
   private long lastBatch;
   private boolean isBatchOpen;
   private boolean isThrottled;
+
+  /** Exists only while the client's messages wait for the will of its earlier connection. */
+  private @Nullable List<Paused> paused;
+
+  private long pausedBytes;
+  private boolean isPauseFull;
 
   Inbound(MqttSession session) {
     this.session = session;
@@ -166,6 +179,9 @@ final class Inbound {
     Topic topic = message.topic();
     if (topic.isSpecial() && topic.name().startsWith(ServedProcedures.RESPONSES)) {
       settle(entry, session.procedures().respond(message));
+    } else if (paused != null) {
+      paused.add(new Paused(message, entry));
+      chargePaused(message.memory());
     } else if (Publications.isReserved(topic)) {
       settle(entry, refuseReserved(message));
     } else if (PresenceMessages.isPresence(topic)) {
@@ -260,6 +276,41 @@ final class Inbound {
     } else {
       persistent.release(
           packetId, () -> session.acknowledge(PacketType.PUBCOMP, packetId, reason, ""));
+    }
+  }
+
+  // Waiting for an earlier connection's will.
+
+  /** Keeps the client's messages until {@link #resume}. Its other packets are still handled. */
+  void pause() {
+    paused = new ArrayList<>(0);
+  }
+
+  private void chargePaused(int bytes) {
+    if (pausedBytes + bytes <= PAUSED_BYTES_MAX && session.handle().reserve(bytes)) {
+      pausedBytes += bytes;
+    } else {
+      isPauseFull = true;
+      session.holdInput();
+    }
+  }
+
+  boolean hasPausedMessages() {
+    return paused != null && !paused.isEmpty();
+  }
+
+  /** Routes the paused messages, if there are any. */
+  void resume() {
+    List<Paused> due = paused;
+    paused = null;
+    if (due == null || due.isEmpty()) {
+      return;
+    }
+    session.handle().release(pausedBytes);
+    due.forEach(next -> route(next.message(), next.entry()));
+    acknowledge();
+    if (isPauseFull) {
+      session.releaseInput();
     }
   }
 

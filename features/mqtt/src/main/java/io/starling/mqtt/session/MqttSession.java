@@ -404,6 +404,9 @@ final class MqttSession extends PacketConnection {
 
   /** Ends the router's session, which publishes the will. */
   void end() {
+    if (inbound != null) {
+      inbound.resume();
+    }
     disconnected();
     Connection client = connection;
     state = State.ENDED;
@@ -530,6 +533,11 @@ final class MqttSession extends PacketConnection {
       stored = new StoredSubscriptions(this);
     }
     return stored;
+  }
+
+  /** Returns whether messages of the client wait for an authorizer, or for an earlier will. */
+  boolean hasWaitingMessages() {
+    return handle().isWaiting() || (inbound != null && inbound.hasPausedMessages());
   }
 
   boolean hasWill() {

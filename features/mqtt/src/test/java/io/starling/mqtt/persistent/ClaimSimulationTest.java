@@ -90,19 +90,19 @@ final class ClaimSimulationTest {
     void connect(SimulatedCluster.Node node, String clientId) {
       SimulatedConnection connection = new SimulatedConnection(cluster, node, clientId);
       connection.delayWill(random.nextInt(random.nextInt(5) == 0 ? 300 : 3));
-      connection.onAdmission(this::checkAdmission);
+      connection.onPublishing(this::checkPredecessors);
       connections.add(connection);
     }
 
     /** A node waits for the will of its own previous connection before it makes a claim. */
-    void checkAdmission(SimulatedConnection admitted) {
+    void checkPredecessors(SimulatedConnection admitted) {
       for (SimulatedConnection other : connections) {
         if (!isPartitioned
             && other.isActive()
             && other.id() == admitted.id()
             && !other.process().equals(admitted.process())
             && !isReplacedOnItsNode(other)) {
-          throw new AssertionError(admitted + " is accepted before " + other + " is gone");
+          throw new AssertionError(admitted + " can publish before " + other + " is gone");
         }
       }
     }

@@ -16,9 +16,10 @@ final class SimulatedConnection implements Client {
   private final long id;
   private final long routerSession;
   private final Attachment attachment;
-  private Consumer<SimulatedConnection> onAdmission = _ -> {};
+  private Consumer<SimulatedConnection> onPublishing = _ -> {};
   private long willMillis;
   private boolean wasAdmitted;
+  private boolean isPaused;
   private boolean isClosed;
   private boolean isReleased;
 
@@ -42,8 +43,9 @@ final class SimulatedConnection implements Client {
     return process;
   }
 
-  void onAdmission(Consumer<SimulatedConnection> check) {
-    onAdmission = check;
+  /** Sets a check for the moment from which the connection can publish. */
+  void onPublishing(Consumer<SimulatedConnection> check) {
+    onPublishing = check;
   }
 
   void delayWill(long millis) {
@@ -56,6 +58,10 @@ final class SimulatedConnection implements Client {
 
   boolean isOpen() {
     return wasAdmitted && !isClosed && process.isRunning();
+  }
+
+  boolean mayPublish() {
+    return isOpen() && !isPaused;
   }
 
   /** Returns whether the connection or its will can still publish something. */
@@ -89,8 +95,23 @@ final class SimulatedConnection implements Client {
 
   @Override
   public void admitted(Welcome welcome) {
-    onAdmission.accept(this);
     wasAdmitted = true;
+    if (!isPaused) {
+      onPublishing.accept(this);
+    }
+  }
+
+  @Override
+  public void pausePublishing() {
+    isPaused = true;
+  }
+
+  @Override
+  public void resumePublishing() {
+    isPaused = false;
+    if (!isClosed) {
+      onPublishing.accept(this);
+    }
   }
 
   @Override

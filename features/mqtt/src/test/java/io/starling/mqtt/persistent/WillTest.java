@@ -58,12 +58,13 @@ final class WillTest {
     connect(a).delayWill(40_000);
     SimulatedConnection second = new SimulatedConnection(cluster, b, "device");
     cluster.run(5000);
+    assertThat(second.isOpen()).isTrue();
     a.breakLinks();
     cluster.run(34_000);
-    assertThat(second.isOpen()).isFalse();
+    assertThat(second.mayPublish()).isFalse();
 
     cluster.run(2000);
-    assertThat(second.isOpen()).isTrue();
+    assertThat(second.mayPublish()).isTrue();
   }
 
   @Test
@@ -75,7 +76,7 @@ final class WillTest {
     a.kill();
     cluster.run(12_000);
 
-    assertThat(second.isOpen()).isTrue();
+    assertThat(second.mayPublish()).isTrue();
   }
 
   @Test
