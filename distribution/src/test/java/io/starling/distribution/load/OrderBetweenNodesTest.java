@@ -40,6 +40,7 @@ class OrderBetweenNodesTest extends AlarmScenarios {
   private static final Duration MOMENT = Duration.ofMillis(500);
   private static final int FIRST = 1;
   private static final int SECOND = 2;
+  private static final int THIRD = 3;
 
   /** Runs while a queue is delayed. */
   @FunctionalInterface
@@ -64,7 +65,9 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     startWith(loopCount);
     aNewSubscriptionEndsWithTheCurrentRetainedValue(SECOND);
     aNewSubscriptionEndsWithTheCurrentRetainedValue(Device.EMPTY);
+    aReturningDeviceEndsWithTheCurrentRetainedValue();
     qos1FollowsAnEarlierQos0();
+    aNewSubscriptionGetsQos1AfterAnEarlierQos0();
     aBacklogFollowsAnEarlierQos0();
     aWillPrecedesTheNextConnection("moves", other, false);
     aWillPrecedesTheNextConnection("replaces", origin, false);
@@ -106,6 +109,43 @@ class OrderBetweenNodesTest extends AlarmScenarios {
             publisher.publish(topic, 1, true, current);
             Thread.sleep(MOMENT);
             device.subscribe(topic);
+          });
+    }
+  }
+
+  /** The device gets the new value from its queue, and then repeats its subscription. */
+  private void aReturningDeviceEndsWithTheCurrentRetainedValue() throws Exception {
+    for (Device publisher : onEachLoop("configurer")) {
+      String topic = topic("desired");
+      publisher.publish(topic, 1, true, FIRST);
+      IntConsumer last = lastValue(topic, SECOND);
+      Device sleeper = new Device(other, topic, last);
+      sleeper.subscribe(topic);
+      steps.add(
+          () -> {
+            sleeper.close();
+            Thread.sleep(MOMENT);
+            publisher.publish(topic, 1, true, SECOND);
+            Thread.sleep(MOMENT);
+            Device device = new Device(other, topic, last);
+            Thread.sleep(MOMENT);
+            device.subscribe(topic);
+          });
+    }
+  }
+
+  /** The device misses the QoS 0 message, unless that arrives after the subscription. */
+  private void aNewSubscriptionGetsQos1AfterAnEarlierQos0() throws Exception {
+    for (Device publisher : onEachLoop("dimmer")) {
+      String topic = topic("new");
+      join(other).subscribe(topic.replace('/', '.'), _ -> {}).join();
+      Device device = new Device(other, topic, lastValue(topic, SECOND));
+      steps.add(
+          () -> {
+            publisher.publish(topic, 0, false, FIRST);
+            Thread.sleep(MOMENT);
+            device.subscribe(topic);
+            publisher.publish(topic, 1, false, SECOND);
           });
     }
   }
@@ -330,6 +370,61 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     Thread.sleep(MOMENT.multipliedBy(4));
 
     assertThat(received.get("burst")).isEqualTo(all);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void storedMessagesPassABacklogWithoutQos0OnTheirTopic(int loopCount) throws Exception {
+    startWith(loopCount);
+    Device publisher = new Device(origin, "controller", _ -> {});
+    new Device(other, "backend", _ -> {}).subscribe("com/telemetry");
+    Device sleeper = new Device(other, "sleeper", _ -> {});
+    sleeper.subscribe("com/command");
+    sleeper.close();
+    Thread.sleep(MOMENT);
+
+    link.hold(origin, selectionOf("realm"));
+    publisher.publish("com/telemetry", 0, false, FIRST);
+    publisher.publish("com/command", 1, false, FIRST);
+    Thread.sleep(MOMENT);
+    new Device(other, "sleeper", observer("commands")).subscribe("com/command");
+    Thread.sleep(MOMENT);
+    assertThat(received.get("commands")).as("the queued message").containsExactly(FIRST);
+
+    publisher.publish("com/command", 1, false, SECOND);
+    Thread.sleep(MOMENT);
+    assertThat(received.get("commands")).as("a new message").containsExactly(FIRST, SECOND);
+
+    link.release();
+    Thread.sleep(DELAY);
+    assertThat(received.get("commands")).as("after the backlog").containsExactly(FIRST, SECOND);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aNewSubscriptionStartsAtOnceAndGetsEachValueOnce(int loopCount) throws Exception {
+    startWith(loopCount);
+    Device setter = new Device(origin, "setter", _ -> {});
+    setter.publish("com/value/steady", 1, true, FIRST);
+    Device device = new Device(other, "device", observer("values"));
+    Thread.sleep(MOMENT);
+
+    link.hold(origin, selectionOf("realm"));
+    setter.publish("com/value/early", 1, true, SECOND);
+    Thread.sleep(MOMENT);
+    Duration start = Simulation.current().elapsed();
+    device.subscribe("com/value/+");
+    Duration waited = Simulation.current().elapsed().minus(start);
+    setter.publish("com/value/late", 1, true, THIRD);
+    Thread.sleep(DELAY);
+    link.release();
+    Thread.sleep(DELAY);
+
+    assertSoftly(
+        all -> {
+          all.assertThat(waited).isLessThan(Duration.ofMillis(100));
+          all.assertThat(received.get("values")).containsExactlyInAnyOrder(FIRST, SECOND, THIRD);
+        });
   }
 
   @ParameterizedTest

@@ -137,6 +137,11 @@ public final class Subscriber {
     return present;
   }
 
+  /** Returns whether retained events, or live events that follow them, are still to be sent. */
+  public boolean isReplaying() {
+    return replays != null;
+  }
+
   /** The session has got all retained events, and what waited behind them. */
   void forgetReplays() {
     replays = null;

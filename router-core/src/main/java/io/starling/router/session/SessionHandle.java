@@ -180,6 +180,11 @@ public final class SessionHandle {
     loop().drainOutputs();
   }
 
+  /** Returns whether retained events, or live events that follow them, are still to be sent. */
+  public boolean isReplaying() {
+    return session.subscriber().isReplaying();
+  }
+
   /**
    * Returns the receiver lists of a retained event that the session has just been sent. If the
    * event has been replaced since, only the session's current role is known to be eligible.

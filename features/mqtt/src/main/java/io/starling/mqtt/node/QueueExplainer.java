@@ -69,7 +69,8 @@ public final class QueueExplainer implements Explainer {
     }
     var sample = new MqttMessage(topic, 1, false, MessageProperties.NONE, new byte[SAMPLE_BYTES]);
     int incarnation = queries.sessions().host().incarnation(realm.text());
-    var publication = new Publication(realm.text(), incarnation, 0, sample, receivers, 0, null);
+    var publication =
+        new Publication(realm.text(), incarnation, 0, sample, receivers, 0, false, null);
     return queries.ask(
         store -> {
           Forecast forecast =

@@ -45,6 +45,7 @@ public interface Client {
    * @param delivery null for PUBREL
    * @param content the stored form of {@code delivery}
    * @param entry its entry in the queue, of which a connection reads only the final fields
+   * @param isBacklog whether the message was published before this connection
    * @param ageMillis how long the message has been queued
    */
   record Outgoing(
@@ -53,6 +54,7 @@ public interface Client {
       @Nullable Content content,
       @Nullable StoredMessage entry,
       boolean isDuplicate,
+      boolean isBacklog,
       long ageMillis) {}
 
   /** The connection is the only one with its client id. {@link Exchanges#start} follows. */

@@ -139,7 +139,14 @@ final class EarlyMessages {
     int incarnation = host.incarnation(realm);
     Publication publication =
         new Publication(
-            realm, incarnation, early.publication(), early.message(), early.receivers(), 0, null);
+            realm,
+            incarnation,
+            early.publication(),
+            early.message(),
+            early.receivers(),
+            0,
+            true,
+            null);
     long[] queues =
         Arrays.stream(match.apply(publication)).filter(id -> isOwed(early, id)).toArray();
     if (early.incarnation() != incarnation) {

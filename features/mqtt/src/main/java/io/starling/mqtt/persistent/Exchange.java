@@ -240,7 +240,7 @@ final class Exchange {
             now.subscriptionIds());
     output.add(
         new Client.Outgoing(
-            sent.packetId, again, content, sent.message, true, ageOf(sent.message)));
+            sent.packetId, again, content, sent.message, true, true, ageOf(sent.message)));
   }
 
   /** Handles an acknowledgement that ends an exchange: PUBACK, PUBCOMP or a failed PUBREC. */
@@ -269,7 +269,7 @@ final class Exchange {
   }
 
   private void sendRelease(int packetId) {
-    output.add(new Client.Outgoing(packetId, null, null, null, false, 0));
+    output.add(new Client.Outgoing(packetId, null, null, null, false, false, 0));
   }
 
   /** Gives up a message. The client may hold the id of a repeated QoS 2 message until PUBREL. */
@@ -375,9 +375,16 @@ final class Exchange {
     add(sent);
     if (delivery != null) {
       StoredMessage message = sent.message;
+      boolean isBacklog = message.stamp() < epoch;
       output.add(
           new Client.Outgoing(
-              sent.packetId, delivery, message.content(), message, false, ageOf(message)));
+              sent.packetId,
+              delivery,
+              message.content(),
+              message,
+              false,
+              isBacklog,
+              ageOf(message)));
     }
   }
 

@@ -5,11 +5,13 @@ import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.wamp.text.FailureText;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -25,7 +27,7 @@ public final class Exchanges {
   private final Replica replica;
   private final Consumer<Attachment> failed;
   private final List<Runnable> saving = new ArrayList<>();
-  private final Map<Attachment, Mark> marks = new HashMap<>();
+  private final Map<Attachment, Queue<Mark>> marks = new HashMap<>();
   private final Set<Attachment> blocked = new LinkedHashSet<>();
   private Set<Attachment> due = new LinkedHashSet<>();
 
@@ -75,7 +77,7 @@ public final class Exchanges {
 
   /**
    * Runs {@code then} once the connection has been given all messages that any responsive node has
-   * queued for it so far. A connection makes one such request at a time.
+   * queued for it so far.
    */
   public void afterQueued(Attachment attachment, Runnable then) {
     replica.barrier(_ -> afterQueuedHere(attachment, then));
@@ -83,7 +85,8 @@ public final class Exchanges {
 
   private void afterQueuedHere(Attachment attachment, Runnable then) {
     if (attachment.exchange != null) {
-      marks.put(attachment, new Mark(replica.table().mailbox(attachment.id).end(), then));
+      Mark mark = new Mark(replica.table().mailbox(attachment.id).end(), then);
+      marks.computeIfAbsent(attachment, _ -> new ArrayDeque<>(1)).add(mark);
       wake(attachment);
     }
   }
@@ -142,10 +145,12 @@ public final class Exchanges {
       Runnable written = lease == null ? null : lease::release;
       whenCommitted(attachment, () -> attachment.client.send(output.packets(), written));
     }
-    Mark mark = marks.isEmpty() ? null : marks.get(attachment);
-    if (mark != null && exchange.hasPassed(mark.position())) {
+    Queue<Mark> open = marks.isEmpty() ? null : marks.get(attachment);
+    while (open != null && !open.isEmpty() && exchange.hasPassed(open.element().position())) {
+      whenCommitted(attachment, open.remove().then());
+    }
+    if (open != null && open.isEmpty()) {
       marks.remove(attachment);
-      whenCommitted(attachment, mark.then());
     }
     if (wait == Exchange.Wait.COMMIT) {
       whenCommitted(attachment, () -> wake(attachment));

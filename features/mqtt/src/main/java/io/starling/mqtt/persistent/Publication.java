@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation of the realm in which it was published, which may have been deleted since
  * @param id of the publication in the router, or 0
  * @param publisher the publisher's session id in the router, or 0
+ * @param mayFollowQos0 see {@link Provenance}
  * @param sender not null for a QoS 2 message from a persistent session
  */
 public record Publication(
@@ -20,11 +21,12 @@ public record Publication(
     MqttMessage message,
     Receivers receivers,
     long publisher,
+    boolean mayFollowQos0,
     @Nullable Sender sender) {
 
   /** Returns what is stored with the message. */
   public Provenance provenance() {
-    return Provenance.of(id, receivers);
+    return Provenance.of(id, receivers).followingQos0(mayFollowQos0);
   }
 
   /** Returns what the message counts against limits, in bytes. */

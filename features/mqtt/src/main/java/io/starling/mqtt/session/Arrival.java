@@ -62,7 +62,7 @@ final class Arrival {
     try {
       previous.evict(Client.Eviction.TAKEN_OVER, session.link().origin());
     } finally {
-      FenceWait wait = new FenceWait(previous, _ -> session.link().execute(this::claim));
+      FenceWait wait = new FenceWait(previous, () -> session.link().execute(this::claim));
       previous.router().afterDelivery(session.realm().uri(), wait.start(LAST_EVENTS_TIME));
     }
   }

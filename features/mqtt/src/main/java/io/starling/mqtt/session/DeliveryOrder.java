@@ -202,12 +202,7 @@ final class DeliveryOrder extends Timer {
   private void askStore() {
     isAskingStore = true;
     long upTo = lastNumber;
-    ClientClaim claim = session.claim();
-    Runnable then =
-        claim.onLoop(
-            () ->
-                Objects.requireNonNull(session.persistent()).afterSent(() -> stopExpecting(upTo)));
-    claim.execute(store -> store.exchanges().afterQueued(claim.attachment(), then));
+    Objects.requireNonNull(session.persistent()).afterQueued(() -> stopExpecting(upTo));
   }
 
   private void stopExpecting(long upTo) {
@@ -221,7 +216,7 @@ final class DeliveryOrder extends Timer {
     }
   }
 
-  /** Returns whether the store still owes an answer. A connection has one question at a time. */
+  /** Returns whether the store still owes an answer. */
   boolean isAskingStore() {
     return isAskingStore;
   }

@@ -2,7 +2,6 @@ package io.starling.mqtt.session;
 
 import io.starling.router.loop.Timer;
 import java.time.Duration;
-import java.util.function.Consumer;
 
 /**
  * Waits for a fence for a limited time, so that one slow node does not stop a client.
@@ -12,12 +11,10 @@ import java.util.function.Consumer;
 final class FenceWait extends Timer {
 
   private final MqttSession session;
-  private final Consumer<FenceWait> then;
-  private Runnable whenLate = () -> {};
-  private boolean hasPassed;
+  private final Runnable then;
 
   /** Creates a wait. {@code then} runs once, when the fence has passed or the time is over. */
-  FenceWait(MqttSession session, Consumer<FenceWait> then) {
+  FenceWait(MqttSession session, Runnable then) {
     this.session = session;
     this.then = then;
   }
@@ -28,27 +25,15 @@ final class FenceWait extends Timer {
     return () -> session.link().execute(this::passed);
   }
 
-  boolean hasPassed() {
-    return hasPassed;
-  }
-
-  /** Sets an action for the end of a fence that has not passed in time. */
-  void whenPassed(Runnable action) {
-    whenLate = action;
-  }
-
   private void passed() {
-    hasPassed = true;
     if (isScheduled()) {
       session.router().timers().cancel(this);
-      then.accept(this);
-    } else {
-      whenLate.run();
+      then.run();
     }
   }
 
   @Override
   public void expired(long nowNanos) {
-    session.link().execute(() -> then.accept(this));
+    session.link().execute(then);
   }
 }

@@ -4,7 +4,6 @@ import io.starling.mqtt.packet.Packet;
 import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.persistent.state.Subscription;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +22,6 @@ final class FilterRequest {
    */
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  private static final Duration VALUES_TIME = Duration.ofMillis(250);
-
   @FunctionalInterface
   private interface Step {
     void run(int index, Consumer<Outcome> then);
@@ -42,7 +39,6 @@ final class FilterRequest {
   private boolean isWaiting;
   private boolean needsRoutes;
   private boolean isSaved;
-  private boolean hasAwaitedValues;
 
   private FilterRequest(MqttSession session, PacketType ack, int packetId, int count, Step step) {
     this.session = session;
@@ -143,11 +139,6 @@ final class FilterRequest {
         return;
       }
     }
-    if (!hasAwaitedValues && session.subscriptions().hasDeferredReplay()) {
-      hold();
-      awaitRetainedValues();
-      return;
-    }
     while (session.subscriptions().hasDeferredReplay() && session.isConnected()) {
       if (yields()) {
         return;
@@ -155,20 +146,6 @@ final class FilterRequest {
       session.subscriptions().startDeferredReplay();
     }
     end();
-  }
-
-  /** A value that was published before the subscription was stored can still be on its way. */
-  private void awaitRetainedValues() {
-    hasAwaitedValues = true;
-    FenceWait wait = new FenceWait(session, this::replay);
-    session.router().afterArrival(session.realm().uri(), wait.start(VALUES_TIME));
-  }
-
-  private void replay(FenceWait wait) {
-    if (!wait.hasPassed()) {
-      session.subscriptions().replayEarly(wait);
-    }
-    proceed();
   }
 
   /** Continues later if the turn is over, and returns whether it is. */
@@ -183,6 +160,10 @@ final class FilterRequest {
 
   private void end() {
     session.subscriptions().setChanging(false);
+    PersistentSession persistent = session.persistent();
+    if (persistent != null) {
+      persistent.filtersStored();
+    }
     finish.run();
     if (ack != PacketType.UNSUBACK) {
       session.outbound().resume();

@@ -35,10 +35,6 @@ final class PersistentSession {
     @Nullable Content content() {
       return packet == null ? null : packet.content();
     }
-
-    StoredMessage entry() {
-      return Objects.requireNonNull(Objects.requireNonNull(packet).entry());
-    }
   }
 
   private final MqttSession session;
@@ -58,6 +54,9 @@ final class PersistentSession {
   private @Nullable Queue<Step> steps;
 
   private boolean awaitsFence;
+
+  /** Exists only while events from before a SUBSCRIBE can still arrive. */
+  private @Nullable LateEvents late;
 
   /** Whether QoS 0 messages must wait for those that were queued before this connection. */
   private boolean mayHaveBacklog;
@@ -91,10 +90,30 @@ final class PersistentSession {
     }
   }
 
+  /** Call this only for a filter with QoS 1 or 2 that is about to be stored or replayed. */
+  LateEvents lateEvents() {
+    late = late == null ? new LateEvents(session, this) : late;
+    return late;
+  }
+
+  /** The filters of a packet are stored on all nodes, and their replays have started. */
+  void filtersStored() {
+    if (late != null) {
+      late.startFence();
+    }
+  }
+
+  void lateEventsEnded() {
+    late = null;
+  }
+
   /** Takes an event from the router. The publisher's node has queued a live one above QoS 0. */
   SendResult deliver(Event event, Delivery delivery, @Nullable SharedFrames frames) {
     MqttMessage message = delivery.message();
     long publication = event.publication();
+    if (late != null && message.retain() && !event.details().retained()) {
+      late.reported(publication, delivery);
+    }
     if (delivery.qos() == 0) {
       if (mayHaveBacklog) {
         mayHaveBacklog = false;
@@ -105,7 +124,7 @@ final class PersistentSession {
       }
       order.hold(delivery);
     } else if (event.details().retained()) {
-      enqueue(event, delivery);
+      enqueue(publication, delivery);
     } else {
       order().expectLive(publication, message.topic().uri(), message.retain());
       if (isNext(publication)) {
@@ -116,8 +135,7 @@ final class PersistentSession {
   }
 
   /** Queues a retained event for this session only. */
-  void enqueue(Event event, Delivery delivery) {
-    long publication = event.publication();
+  void enqueue(long publication, Delivery delivery) {
     Uri topic = delivery.message().topic().uri();
     order().expectReplay(publication, topic);
     Receivers lists = session.handle().receiversOfRetained(topic, publication);
@@ -142,6 +160,7 @@ final class PersistentSession {
     DeliveryOrder former = order;
     order = null;
     steps = null;
+    late = null;
     if (former == null) {
       return 0;
     }
@@ -167,8 +186,13 @@ final class PersistentSession {
     }
   }
 
-  /** Runs an action once the store's packets so far have been sent. */
-  void afterSent(Runnable action) {
+  /** Runs an action once all messages that any node has queued so far have been sent. */
+  void afterQueued(Runnable action) {
+    Runnable then = claim.onLoop(() -> afterSent(action));
+    claim.execute(store -> store.exchanges().afterQueued(attachment, then));
+  }
+
+  private void afterSent(Runnable action) {
     add(new Step(null, action));
     proceed();
   }
@@ -194,15 +218,19 @@ final class PersistentSession {
   }
 
   /**
-   * Returns whether a packet overtakes no QoS 0 message. The router's event for it proves that, but
-   * may never come, so it otherwise starts a fence.
+   * Returns whether a packet overtakes no event that it must follow. The router's event for it
+   * proves that, but may never come, so it otherwise starts a fence.
    */
   private boolean passes(Step step) {
+    Client.Outgoing packet = step.packet();
     Content content = step.content();
-    if (content == null || content.isReplay() || (order != null && order.expects(content))) {
+    if (packet == null
+        || content == null
+        || !followsEvents(packet, content)
+        || (order != null && order.expects(content))) {
       return true;
     }
-    StoredMessage entry = step.entry();
+    StoredMessage entry = Objects.requireNonNull(packet.entry());
     if (session.realm().service().sessions().store().routedEvents().reach(entry)) {
       return true;
     }
@@ -211,6 +239,15 @@ final class PersistentSession {
       claim.execute(store -> store.routedEvents().await(entry, claim.onLoop(this::fencePassed)));
     }
     return false;
+  }
+
+  /** A message from before this connection also precedes the fence of each of its SUBSCRIBEs. */
+  private boolean followsEvents(Client.Outgoing packet, Content content) {
+    if (content.isReplay() || packet.ageMillis() > Qos0Topics.MEMORY.toMillis()) {
+      return false;
+    }
+    return content.provenance().mayFollowQos0()
+        || (late != null && !packet.isBacklog() && late.needsEvent(content.message()));
   }
 
   private void fencePassed() {
@@ -228,7 +265,11 @@ final class PersistentSession {
   private void sendInOrder(Client.Outgoing packet, Delivery delivery, Content content) {
     int packetId = packet.packetId();
     Outbound.Ticket ticket = new Outbound.Ticket(packetId, packet.isDuplicate(), null);
-    if (order != null && !order.arrived(content)) {
+    boolean isObsolete = order != null && !order.arrived(content);
+    if (late != null && !isObsolete && (content.isReplay() || content.message().retain())) {
+      late.sent(content);
+    }
+    if (isObsolete) {
       claim.execute(store -> store.exchanges().skip(attachment, packetId));
     } else if (!mayReceive(content)) {
       skip(packetId, Loss.NOT_AUTHORIZED);

@@ -52,6 +52,7 @@ public final class SessionOutlet implements Outlet {
   private final Predicate<Uri> isServed;
   private final long pendingMax;
   private final AtomicLong pendingBytes = new AtomicLong();
+  private final Qos0Topics qos0Topics = new Qos0Topics();
 
   /** The persistent sessions that publish at QoS 2, by their session id in the router. */
   private final Map<Long, PersistentSession> publishers = new ConcurrentHashMap<>();
@@ -97,8 +98,12 @@ public final class SessionOutlet implements Outlet {
   @Override
   public Taken take(Outgoing event, Consumer<@Nullable Failure> then) {
     Routes routes = routesOf(event.realm());
-    if (Attributes.qos(event.told().attributes()) == 0 && (routes == null || !routes.hasGroups())) {
-      return Taken.AT_ONCE;
+    long nowMillis = sessions.host().uptimeMillis();
+    if (Attributes.qos(event.told().attributes()) == 0) {
+      qos0Topics.add(event.realm(), event.topic(), nowMillis);
+      if (routes == null || !routes.hasGroups()) {
+        return Taken.AT_ONCE;
+      }
     }
     String realm = event.realm().text();
     MqttMessage message = messageOf(event);
@@ -127,6 +132,7 @@ public final class SessionOutlet implements Outlet {
             message,
             event.receivers(),
             event.session(),
+            qos0Topics.mayContain(event.realm(), event.topic(), nowMillis),
             publisher == null ? null : publisher.senderOf(message));
     int size = publication.size();
     pendingBytes.addAndGet(size);

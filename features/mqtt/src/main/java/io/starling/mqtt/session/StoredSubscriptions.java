@@ -176,12 +176,15 @@ final class StoredSubscriptions {
         : session.subscriptions().mayBeAllowed(TopicFilter.of(stored.topicFilter()));
   }
 
-  void put(Subscription subscription) {
+  /** Returns whether the subscription is new, or has other options. */
+  boolean put(Subscription subscription) {
     if (hasRefused()) {
       refused.remove(subscription.filter());
     }
-    isChanged |= !subscription.equals(store(subscription));
+    boolean isNew = !subscription.equals(store(subscription));
+    isChanged |= isNew;
     addRightsFor(subscription);
+    return isNew;
   }
 
   /** Returns whether there was such a subscription. */

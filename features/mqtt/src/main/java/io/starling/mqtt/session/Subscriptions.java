@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +46,6 @@ final class Subscriptions {
 
   /** The filters whose retained messages wait for their stored subscription. */
   private @Nullable Queue<TopicFilter> deferredReplays;
-
-  /** Exists only while a fence is late. */
-  private @Nullable EarlyReplays earlyReplays;
 
   /** Whether the events that arrive now are the client's own. */
   private boolean isPublishing;
@@ -79,10 +77,14 @@ final class Subscriptions {
         present == null ? firstChoice(pattern) : present.pattern(),
         options,
         outcome -> {
-          if (session.persistent() != null && !outcome.reason().isFailure()) {
-            session
-                .stored()
-                .put(new Subscription(wanted.filter(), filters.get(pattern) == null, options));
+          PersistentSession persistent = session.persistent();
+          if (persistent != null && !outcome.reason().isFailure()) {
+            Subscription stored =
+                new Subscription(wanted.filter(), filters.get(pattern) == null, options);
+            boolean isNew = session.stored().put(stored);
+            if (options.qos() > 0 && (isNew || hasDeferredReplay())) {
+              persistent.lateEvents().subscribed(isNew);
+            }
           }
           then.accept(outcome);
         });
@@ -203,25 +205,8 @@ final class Subscriptions {
     Queue<TopicFilter> waiting = Objects.requireNonNull(deferredReplays);
     TopicFilter pattern = waiting.remove();
     deferredReplays = waiting.isEmpty() ? null : waiting;
+    Objects.requireNonNull(session.persistent()).lateEvents().replaying(pattern);
     session.handle().replayRetained(pattern.uri(), pattern.match());
-  }
-
-  /** The deferred replays start before their fence has passed. */
-  void replayEarly(FenceWait fence) {
-    EarlyReplays early = earlyReplays == null ? new EarlyReplays() : earlyReplays;
-    earlyReplays = early;
-    early.add(Objects.requireNonNull(deferredReplays));
-    fence.whenPassed(() -> replayAgain(early));
-  }
-
-  private void replayAgain(EarlyReplays early) {
-    List<TopicFilter> outdated = early.passed();
-    earlyReplays = early.awaitsFence() ? early : null;
-    for (TopicFilter pattern : outdated) {
-      if (session.isConnected() && filters.get(pattern) != null) {
-        session.handle().replayRetained(pattern.uri(), pattern.match());
-      }
-    }
   }
 
   private void add(Filter filter, boolean replays) {
@@ -342,21 +327,18 @@ final class Subscriptions {
             ? merged(message, overlap.filters())
             : through(via, message, isReplayed);
     PersistentSession persistent = session.persistent();
-    if (persistent == null) {
-      return session.outbound().send(delivery, frames);
-    }
-    boolean changesValue = message.retain() && !isReplayed && delivery.qos() > 0;
-    if (changesValue
-        && earlyReplays != null
-        && earlyReplays.changed(overlapOf(topic).filters())
-        && message.payload().length == 0) {
-      persistent.enqueue(event, delivery); // No replay shows that a value was cleared.
-    }
-    return persistent.deliver(event, delivery, frames);
+    return persistent == null
+        ? session.outbound().send(delivery, frames)
+        : persistent.deliver(event, delivery, frames);
   }
 
   boolean matches(Uri topic) {
     return !overlapOf(topic).filters().isEmpty();
+  }
+
+  /** Returns whether a topic matches one of some filters that the client still has. */
+  boolean matches(Uri topic, Set<TopicFilter> among) {
+    return overlapOf(topic).filters().stream().map(Filter::pattern).anyMatch(among::contains);
   }
 
   /** Returns the delivery of a message through one subscription. */

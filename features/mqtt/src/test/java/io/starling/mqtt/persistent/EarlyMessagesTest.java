@@ -59,7 +59,8 @@ class EarlyMessagesTest {
       String text = "message " + ++published;
       MqttMessage message =
           new MqttMessage(Topic.of("t/1"), 1, false, MessageProperties.NONE, text.getBytes(UTF_8));
-      Publication publication = new Publication("realm", 0, published, message, receivers, 0, null);
+      Publication publication =
+          new Publication("realm", 0, published, message, receivers, 0, false, null);
       empty
           .process()
           .execute(store -> store.intake().publish(publication, result -> note(text, result)));

@@ -54,7 +54,7 @@ final class ReplicaPlacementTest extends EightNodes {
 
   private static void publishOn(Node node, String topic, int qos, Receivers receivers) {
     var message = new MqttMessage(Topic.of(topic), qos, false, MessageProperties.NONE, new byte[0]);
-    var publication = new Publication("realm", 0, 0, message, receivers, 0, null);
+    var publication = new Publication("realm", 0, 0, message, receivers, 0, false, null);
     node.process().execute(store -> store.intake().publish(publication, _ -> {}));
   }
 

@@ -290,7 +290,7 @@ final class SimulatedDevice {
           };
       store
           .intake()
-          .publish(new Publication(REALM, 0, 0, message, Receivers.ALL, 0, sender), stored);
+          .publish(new Publication(REALM, 0, 0, message, Receivers.ALL, 0, false, sender), stored);
     }
 
     private void acknowledged(int packetId, Unfinished exchange) {

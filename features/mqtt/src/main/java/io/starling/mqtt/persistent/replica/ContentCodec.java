@@ -38,10 +38,14 @@ final class ContentCodec {
     return readAll(in, 1).getFirst();
   }
 
-  /** Provenances come last, and a stored batch can lack them. Nothing else may follow. */
+  /**
+   * The provenances and then their flags come last, and a batch can lack either. Nothing else may
+   * follow.
+   */
   static void writeAll(ByteBuf out, List<Content> contents) {
     contents.forEach(content -> writeBody(out, content));
     contents.forEach(content -> writeProvenance(out, content.provenance()));
+    contents.forEach(content -> out.writeBoolean(content.provenance().mayFollowQos0()));
   }
 
   static List<Content> readAll(ByteBuf in, int count) {
@@ -51,6 +55,9 @@ final class ContentCodec {
     }
     if (in.isReadable()) {
       contents.replaceAll(content -> content.with(readProvenance(in)));
+    }
+    if (in.isReadable()) {
+      contents.replaceAll(each -> each.with(each.provenance().followingQos0(in.readBoolean())));
     }
     return contents;
   }
@@ -62,7 +69,8 @@ final class ContentCodec {
   }
 
   private static Provenance readProvenance(ByteBuf in) {
-    return new Provenance(readNumber(in), readOptional(in, ContentCodec::readRoles), readRoles(in));
+    return new Provenance(
+        readNumber(in), readOptional(in, ContentCodec::readRoles), readRoles(in), true);
   }
 
   private static void writeRoles(ByteBuf out, Set<String> roles) {

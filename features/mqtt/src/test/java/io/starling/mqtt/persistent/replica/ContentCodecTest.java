@@ -28,8 +28,8 @@ class ContentCodecTest {
 
   @Test
   void provenancesFollowAllThatAnOlderNodeReads() {
-    Provenance first = new Provenance(7, Set.of(), Set.of("guest"));
-    Provenance second = new Provenance(1L << 53, Set.of("admin", "staff"), Set.of());
+    Provenance first = new Provenance(7, Set.of(), Set.of("guest"), true);
+    Provenance second = new Provenance(1L << 53, Set.of("admin", "staff"), Set.of(), false);
     List<Content> contents =
         List.of(read(OLDER).getFirst().with(first), read(OLDER).getLast().with(second));
 
@@ -38,5 +38,9 @@ class ContentCodecTest {
 
     assertThat(written).startsWith(OLDER);
     assertThat(read(written)).extracting(Content::provenance).containsExactly(first, second);
+    assertThat(read(written.substring(0, written.length() - "0100".length())))
+        .as("without the last two flags")
+        .extracting(Content::provenance)
+        .containsExactly(first, second.followingQos0(true));
   }
 }
