@@ -136,6 +136,9 @@ final class PartialDocument {
     ObjectForms.definition(present.definition()).keySet().stream()
         .filter(key -> !document.containsKey(key) && !HARMLESS.contains(key))
         .forEach(key -> kept.put(key, Set.of()));
+    if (present.hasBindingDenials()) {
+      kept.remove("binding_denials"); // It is the default.
+    }
     Map<String, Object> all = overSettings();
     over(all, "users", "username", name -> form(present.user(name)));
     over(

@@ -312,6 +312,19 @@ class PartialDocumentTest {
   }
 
   @Test
+  void bindingDenialsAreReportedOnlyIfTheyStayOff() {
+    Map<String, Object> document = Map.of("uri", "com.new");
+
+    call("realm.apply", Map.of(), Map.of("uri", "com.new", "binding_denials", true));
+    assertThat(call("realm.apply", Map.of(), document).remarks().toString())
+        .doesNotContain("binding_denials");
+
+    call("realm.apply", Map.of(), Map.of("uri", "com.new", "binding_denials", false));
+    assertThat(call("realm.apply", Map.of(), document).remarks().toString())
+        .contains("stay unchanged: binding_denials");
+  }
+
+  @Test
   void aTrustLevelIsDeletedWithItsUser() {
     applyWithTrustedUsers();
 
