@@ -135,7 +135,8 @@ public final class AdminOptions {
   /** Calls procedures of one session. */
   public Session session() {
     try {
-      return new Session(connection.saysWho() ? connect() : connectToLocalNode());
+      return new Session(
+          connection.session(connection.saysWho() ? this::connect : this::connectToLocalNode));
     } catch (CompletionException e) {
       String remedy = connection.remedy(e.getCause()).map("; "::concat).orElse("");
       throw failure(e, text -> text + remedy);
@@ -221,7 +222,7 @@ public final class AdminOptions {
 
   /** A session that calls procedures. */
   public final class Session implements AutoCloseable {
-    private final WampClient client;
+    private final RequestSession client;
     private final Progress progress = new Progress(terminal);
     private final Set<String> told = new HashSet<>();
     private final Map<IdPrefix, Object> wholeIds = new HashMap<>();
@@ -230,7 +231,7 @@ public final class AdminOptions {
     private @Nullable Consumer<String> steps;
     private int refusals;
 
-    private Session(WampClient client) {
+    private Session(RequestSession client) {
       this.client = client;
     }
 
@@ -315,7 +316,8 @@ public final class AdminOptions {
       Duration timeout = timeout();
       return timeout == null
           ? reply
-          : new AnswerWatch(timeout, () -> client.call("starling.alarm.list")).watch(reply);
+          : new AnswerWatch(timeout, () -> client.call(CallRequest.to("starling.alarm.list")))
+              .watch(reply);
     }
 
     private CallRequest request(String procedure, List<?> args, Map<String, ?> kwargs) {

@@ -8,6 +8,7 @@ import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.WampUris;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -36,7 +37,12 @@ public final class ClientOptions {
     return connection.timeout();
   }
 
-  /** Connects and joins the realm. */
+  /** Returns a session for calls and acknowledged events, which a script's lines share. */
+  public RequestSession session() {
+    return joined(() -> connection.session(() -> attempt(this::builder).join()));
+  }
+
+  /** Connects and joins the realm, with a session that no other line of a script uses. */
   public WampClient connect() {
     return connect(this::builder);
   }
@@ -46,31 +52,40 @@ public final class ClientOptions {
     return connect(() -> builder().listener(serving).executor(serving));
   }
 
+  private WampClient connect(Supplier<ClientConfig.Builder> config) {
+    KeptSessions.current().closeAll();
+    return joined(() -> attempt(config).join());
+  }
+
   /**
    * Tries a project's node if no router at the default address has the realm. The two are no
    * cluster, so a session never moves from one to the other.
    */
-  private WampClient connect(Supplier<ClientConfig.Builder> config) {
+  private CompletableFuture<WampClient> attempt(Supplier<ClientConfig.Builder> config) {
     CompletableFuture<WampClient> first = connection.connecting(config.get());
     Optional<String> project = connection.alternativeIn(PROJECT_DATA);
     if (project.isEmpty() || !lacksRealm(failureOf(first))) {
-      return await(first);
+      return first;
     }
     connection.connectTo(project.get());
     CompletableFuture<WampClient> second = connection.connecting(config.get());
     // A stopped project leaves its URL behind, which must not hide the first error.
-    return await(failureOf(second) instanceof ConnectionException ? first : second);
+    return failureOf(second) instanceof ConnectionException ? first : second;
   }
 
-  private WampClient await(CompletableFuture<WampClient> attempt) {
-    if (failureOf(attempt) instanceof AbortException refusal) {
+  private <T> T joined(Supplier<T> join) {
+    try {
+      return join.get();
+    } catch (CompletionException e) {
+      if (!(e.getCause() instanceof AbortException refusal)) {
+        throw Replies.failure(Objects.requireNonNullElse(e.getCause(), e));
+      }
       throw Replies.failure(
           refusal,
           lacksRealm(refusal) && realm.equals(ConnectionOptions.DEVELOPMENT_REALM)
               ? Optional.of("pass --realm to choose the realm")
               : connection.remedy(refusal));
     }
-    return Replies.await(attempt);
   }
 
   private static @Nullable Throwable failureOf(CompletableFuture<WampClient> attempt) {
@@ -90,6 +105,7 @@ public final class ClientOptions {
 
   /** Chooses between the default address and a project's node, for the builders that follow. */
   public void findRouter() {
+    KeptSessions.current().closeAll();
     if (connection.alternativeIn(PROJECT_DATA).isPresent()) {
       connect().close();
     }

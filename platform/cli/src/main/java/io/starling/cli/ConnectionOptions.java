@@ -14,12 +14,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -220,6 +222,20 @@ final class ConnectionOptions {
   /** Returns whether it is said who the user is. */
   boolean saysWho() {
     return authid != null || method != null;
+  }
+
+  /** Returns the session that a script has kept for the same options, or else a new one. */
+  RequestSession session(Supplier<WampClient> connect) {
+    ParseResult line = spec.commandLine().getParseResult();
+    List<?> login =
+        line.commandSpec().options().stream()
+            .filter(it -> Defaults.isOfContext(it) && !it.longestName().equals("--json"))
+            .map(
+                it ->
+                    Arrays.<@Nullable Object>asList(
+                        it.longestName(), it.getValue(), line.hasMatchedOption(it)))
+            .toList();
+    return KeptSessions.current().open(login, connect);
   }
 
   /** Begins to connect and to join the realm. */

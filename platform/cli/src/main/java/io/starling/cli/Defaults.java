@@ -49,15 +49,18 @@ public final class Defaults implements IDefaultValueProvider {
 
   @Override
   public @Nullable String defaultValue(ArgSpec argument) {
-    if (argument instanceof OptionSpec option
-        && option.userObject() instanceof Field field
-        && SAVED.contains(field.getDeclaringClass())) {
+    if (argument instanceof OptionSpec option && isOfContext(option)) {
       String saved = saved(option);
       if (saved != null) {
         return saved.replace("$", "$$"); // Picocli looks for variables in it.
       }
     }
     return withoutReturn(argument);
+  }
+
+  /** Returns whether a context can supply an option. */
+  static boolean isOfContext(OptionSpec option) {
+    return option.userObject() instanceof Field field && SAVED.contains(field.getDeclaringClass());
   }
 
   /**

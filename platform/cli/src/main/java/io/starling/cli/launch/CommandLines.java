@@ -49,13 +49,23 @@ public final class CommandLines {
   }
 
   public static int run(CommandSet set, Terminal terminal, Contexts contexts, String... arguments) {
+    return run(new CommandTree(set, terminal, contexts), new ParserCache(), arguments);
+  }
+
+  static int run(CommandTree commands, ParserCache parsers, String... arguments) {
+    Terminal terminal = commands.terminal();
     if (List.of(arguments).equals(List.of("help", "connection"))) {
       terminal.print(CommandHelp.ofConnection(terminal).stripTrailing());
       return ExitCode.DONE;
     }
     String[] line = withoutHelpCommand(arguments);
-    CommandTree commands = new CommandTree(set, terminal, contexts);
-    return configured(commands, commands.of(line)).execute(line);
+    CommandLine parser = parsers.of(line, words -> configured(commands, commands.of(words)));
+    return withDefaults(commands, parser).execute(line);
+  }
+
+  /** Defaults belong to one line, because they cache the contexts. */
+  private static CommandLine withDefaults(CommandTree commands, CommandLine line) {
+    return line.setDefaultValueProvider(new Defaults(commands.contexts(), System.getenv()));
   }
 
   /** {@code help user add} is {@code user add --help}. */
@@ -71,7 +81,7 @@ public final class CommandLines {
   /** Returns the command and its subcommands, which print on {@code terminal}. */
   public static CommandLine of(CommandSet set, Terminal terminal) {
     CommandTree commands = new CommandTree(set, terminal, Contexts.ofThisUser());
-    return configured(commands, commands.all());
+    return withDefaults(commands, configured(commands, commands.all()));
   }
 
   private static CommandLine configured(CommandTree commands, CommandLine line) {
@@ -86,7 +96,6 @@ public final class CommandLines {
     line.registerConverter(MatchPolicy.class, named(MatchPolicy.choices(), MatchPolicy::wireName));
     line.registerConverter(TopMeasure.class, named(TopMeasure.values(), TopMeasure::toString));
     line.setExpandAtFiles(false); // An argument is data: @word is no file to be read.
-    line.setDefaultValueProvider(new Defaults(commands.contexts(), System.getenv()));
     line.setCaseInsensitiveEnumValuesAllowed(true);
     CommandHelp.install(line);
     line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, _ -> commands.commands().overview());

@@ -50,7 +50,8 @@ import picocli.CommandLine.Command;
  *
  * <p>A subcommand is a picocli class that is named after it, such as {@code StartCommand} for
  * {@code start}. Its constructor can take a {@link io.starling.cli.Terminal}. The first sentence of
- * its description is its line in the help.
+ * its description is its line in the help. A script runs one instance for many lines, so a command
+ * must not keep anything in its fields except its options and arguments.
  */
 public final class CommandSet {
   /** The sections of the help, in order. */

@@ -31,14 +31,20 @@ record CommandTree(CommandSet commands, Terminal terminal, Contexts contexts) im
     return root(commands.byName().values(), "");
   }
 
+  /** Returns the two words that select a command and its subcommand. A missing word is empty. */
+  static List<String> nameAndVerb(String... line) {
+    String first = line.length > 0 ? line[0] : "";
+    int place = first.equals("--context") ? 2 : first.startsWith("--context=") ? 1 : 0;
+    return List.of(
+        place < line.length ? line[place] : "", place + 1 < line.length ? line[place + 1] : "");
+  }
+
   /** Returns {@code starling} with the commands that a line can call. */
   CommandLine of(String... line) {
-    int place = line.length > 2 && line[0].equals("--context") ? 2 : 0;
-    String name = place < line.length ? line[place] : "";
-    String verb = place + 1 < line.length ? line[place + 1] : "";
-    Class<?> called = commands.find(name);
+    List<String> words = nameAndVerb(line);
+    Class<?> called = commands.find(words.getFirst());
     if (called != null) {
-      return root(List.of(called), verb);
+      return root(List.of(called), words.getLast());
     }
     Map<String, Class<?>> named = commands.byName();
     named.keySet().retainAll(List.of(line)); // Other options can precede the command.

@@ -3,8 +3,10 @@ package io.starling.cli.launch;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.Contexts;
 import io.starling.cli.ExitCode;
+import io.starling.cli.KeptSessions;
 import io.starling.cli.Terminal;
 import java.io.BufferedReader;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -27,16 +29,15 @@ import picocli.CommandLine.Spec;
 final class ScriptCommand implements Callable<Integer> {
   private static final String MARK = "\uFEFF";
 
-  private final CommandSet commands;
+  private final CommandTree commands;
   private final Terminal terminal;
-  private final Contexts contexts;
+  private final ParserCache parsers = new ParserCache();
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
   ScriptCommand(CommandSet commands, Terminal terminal, Contexts contexts) {
-    this.commands = commands;
+    this.commands = new CommandTree(commands, terminal, contexts);
     this.terminal = terminal;
-    this.contexts = contexts;
   }
 
   @Override
@@ -44,10 +45,25 @@ final class ScriptCommand implements Callable<Integer> {
     InputStream input = System.in;
     System.setIn(InputStream.nullInputStream()); // The script is no input of its commands.
     try {
-      return run(new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8)));
+      return KeptSessions.during(() -> run(lines(input)));
     } finally {
       System.setIn(input);
     }
+  }
+
+  /** No session is kept while the script waits for input, because anything can change by then. */
+  private static BufferedReader lines(InputStream input) {
+    InputStream watched =
+        new FilterInputStream(input) {
+          @Override
+          public int read(byte[] bytes, int offset, int length) throws IOException {
+            if (available() == 0) {
+              KeptSessions.current().closeAll();
+            }
+            return super.read(bytes, offset, length);
+          }
+        };
+    return new BufferedReader(new InputStreamReader(watched, StandardCharsets.UTF_8));
   }
 
   private int run(BufferedReader lines) throws IOException {
@@ -94,6 +110,6 @@ final class ScriptCommand implements Callable<Integer> {
     if (!hasContext && spec.root().findOption("--context").getValue() instanceof String context) {
       line.addAll(0, List.of("--context", context));
     }
-    return CommandLines.run(commands, terminal, contexts, line.toArray(String[]::new));
+    return CommandLines.run(commands, parsers, line.toArray(String[]::new));
   }
 }

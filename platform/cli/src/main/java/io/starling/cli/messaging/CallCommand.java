@@ -5,10 +5,10 @@ import io.starling.cli.CommandHelp;
 import io.starling.cli.ExitCode;
 import io.starling.cli.PayloadOptions;
 import io.starling.cli.Replies;
+import io.starling.cli.RequestSession;
 import io.starling.cli.Terminal;
 import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
-import io.starling.client.WampClient;
 import io.starling.wamp.message.ValuePayload;
 import java.time.Duration;
 import java.util.Map;
@@ -48,7 +48,7 @@ public final class CallCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     CallRequest request = request();
-    try (WampClient connected = client.connect()) {
+    try (RequestSession connected = client.session()) {
       CompletableFuture<@Nullable CallResult> end = connected.call(request).thenApply(it -> it);
       if (progress) {
         terminal.onUnread(() -> end.complete(null));

@@ -5,6 +5,7 @@ import io.starling.cli.CommandHelp;
 import io.starling.cli.ExitCode;
 import io.starling.cli.PayloadOptions;
 import io.starling.cli.Replies;
+import io.starling.cli.RequestSession;
 import io.starling.cli.Terminal;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
@@ -48,7 +49,14 @@ public final class PublishCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     PublishRequest request = request();
-    try (WampClient connected = client.connect()) {
+    if (Boolean.FALSE.equals(acknowledge)) {
+      // Only the end of the session orders this event before a script's next line.
+      try (WampClient connected = client.connect()) {
+        OptionalLong _ = Replies.await(connected.publish(request));
+      }
+      return ExitCode.DONE;
+    }
+    try (RequestSession connected = client.session()) {
       OptionalLong publication = Replies.await(connected.publish(request));
       if (Boolean.TRUE.equals(acknowledge)) {
         terminal.print(Json.write(Map.of("publication", publication.orElseThrow())));

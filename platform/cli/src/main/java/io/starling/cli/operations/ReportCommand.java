@@ -71,6 +71,9 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    entries.clear();
+    nodes.clear();
+    missing.clear();
     try (AdminOptions.Session session = admin.session()) {
       collect(session);
     }

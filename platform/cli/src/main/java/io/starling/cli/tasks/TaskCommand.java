@@ -10,10 +10,10 @@ import io.starling.cli.ExitCode;
 import io.starling.cli.PageOptions;
 import io.starling.cli.PayloadOptions;
 import io.starling.cli.Replies;
+import io.starling.cli.RequestSession;
 import io.starling.cli.Rows;
 import io.starling.cli.Terminal;
 import io.starling.client.CallRequest;
-import io.starling.client.WampClient;
 import io.starling.documents.json.Json;
 import io.starling.wamp.message.ValuePayload;
 import java.util.LinkedHashMap;
@@ -61,7 +61,7 @@ public final class TaskCommand {
         CallRequest.to("starling.task.start")
             .withArgs(payload.uri(), input.args(), input.kwargs())
             .withKwargs(AdminOptions.given("key", key, "delay", delay));
-    try (WampClient connected = client.connect()) {
+    try (RequestSession connected = client.session()) {
       Map<?, ?> started = object(Replies.await(connected.call(request)).args().getFirst());
       terminal.print(String.valueOf(started.get("id")));
     }

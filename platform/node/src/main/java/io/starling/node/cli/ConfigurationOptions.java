@@ -6,7 +6,6 @@ import io.starling.node.config.DevelopmentNode;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.host.FirstPassword;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +34,7 @@ public final class ConfigurationOptions {
       description = "Overrides node.data-dir, the node's data directory.")
   private @Nullable String dataDir;
 
-  private final List<String> overrides = new ArrayList<>();
+  private List<String> overrides = List.of();
 
   /** Created by picocli, as a mixin. */
   public ConfigurationOptions() {}
@@ -45,9 +44,9 @@ public final class ConfigurationOptions {
     return file != null;
   }
 
-  /** Overrides a key, whatever else is said of it: {@code key.path=value}. */
-  void set(String setting) {
-    overrides.add(setting);
+  /** Replaces the settings that take precedence over {@code --set}: {@code key.path=value}. */
+  void override(List<String> replacement) {
+    overrides = List.copyOf(replacement);
   }
 
   /** Loads the configuration. */
@@ -62,14 +61,12 @@ public final class ConfigurationOptions {
    * @param portOffset what is added to all default ports
    */
   EffectiveConfiguration load(@Nullable DevelopmentNode node, int portOffset) {
-    if (dataDir != null) {
-      set("node.data-dir=" + dataDir);
-    }
+    List<String> folder = dataDir == null ? List.of() : List.of("node.data-dir=" + dataDir);
     ConfigurationSources sources =
         ConfigurationSources.none()
             .withFile(file)
             .withEnvironment(System.getenv())
-            .withSettings(Stream.concat(settings.stream(), overrides.stream()).toList())
+            .withSettings(Stream.of(settings, overrides, folder).flatMap(List::stream).toList())
             .withNode(node)
             .withPortOffset(portOffset);
     EffectiveConfiguration loaded = Configurations.load(sources);

@@ -6,6 +6,7 @@ import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.host.PortBlock;
 import io.starling.node.host.UserFolder;
 import io.starling.settings.ConfigException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -76,8 +77,9 @@ final class NodeOptions implements AutoCloseable {
   /** Loads the configuration. */
   EffectiveConfiguration load() {
     String name = node;
+    List<String> overrides = new ArrayList<>();
     if (!join.isEmpty()) {
-      configuration.set("cluster.join=" + list(join));
+      overrides.add("cluster.join=" + list(join));
     }
     if (configuration.hasFile()) {
       if (port != null) {
@@ -90,14 +92,16 @@ final class NodeOptions implements AutoCloseable {
             "--mqtt is for development mode; with a configuration file, set listeners.mqtt");
       }
       if (name != null) {
-        configuration.set("node.name=" + name);
+        overrides.add("node.name=" + name);
       }
+      configuration.override(overrides);
       return configuration.load();
     }
     if (mqtt) {
-      configuration.set("listeners.mqtt.realm=realm1");
-      configuration.set("listeners.http.mqtt.realm=realm1");
+      overrides.add("listeners.mqtt.realm=realm1");
+      overrides.add("listeners.http.mqtt.realm=realm1");
     }
+    configuration.override(overrides);
     DevelopmentNode one = name == null ? null : developmentNode(name);
     return configuration.load(one, portOffset(one));
   }
@@ -152,6 +156,7 @@ final class NodeOptions implements AutoCloseable {
   public void close() {
     if (ports != null) {
       ports.close();
+      ports = null;
     }
   }
 }
