@@ -11,6 +11,9 @@ TOOLS: list[Tool] = [
         'bench/start.py', 'Startup time and initial memory of a node',
         Smallest('routing-benchmarks', '1', minutes=0.5, needs=[NODE])),
     Script(
+        'bench/script_lines.py', 'CPU time of a line of `starling -`, compared with a whole command',
+        Smallest('routing-benchmarks', '--rounds 1 --lines 10', minutes=1, needs=[NODE]), has_help=True),
+    Script(
         'bench/cold_start.py', 'CPU time of a new node in its first ten seconds under load',
         Smallest('routing-benchmarks', f'{TREE} --rounds 1 --batch 1', minutes=2, needs=[NODE, LIBRARIES]), has_help=True),
     Script(
