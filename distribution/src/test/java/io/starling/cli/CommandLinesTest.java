@@ -148,14 +148,21 @@ class CommandLinesTest {
   }
 
   @Test
-  void everyOptionIsExplained() {
-    for (CommandLine command :
-        CommandLines.of(AllCommands.SET, Terminal.ofProcess()).getSubcommands().values()) {
-      command
-          .getCommandSpec()
-          .options()
-          .forEach(option -> assertThat(option.description()).as(option.toString()).isNotEmpty());
-    }
+  void everyOptionAndArgumentIsExplained() {
+    assertThat(unexplained(CommandLines.of(AllCommands.SET, Terminal.ofProcess()))).isEmpty();
+  }
+
+  private static Stream<String> unexplained(CommandLine command) {
+    Stream<String> options =
+        command.getCommandSpec().options().stream()
+            .filter(option -> option.description().length == 0)
+            .map(OptionSpec::longestName);
+    Stream<String> arguments =
+        command.getHelp().parameterList().lines().filter(line -> !line.strip().contains(" "));
+    return Stream.concat(
+        Stream.concat(options, arguments)
+            .map(name -> command.getCommandSpec().qualifiedName() + " " + name.strip()),
+        command.getSubcommands().values().stream().flatMap(CommandLinesTest::unexplained));
   }
 
   @Test

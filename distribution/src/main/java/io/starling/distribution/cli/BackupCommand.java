@@ -154,7 +154,7 @@ final class BackupCommand {
                   "Creates a copy for testing the backup. Its node contacts no other node or"
                       + " system.")
           boolean drill,
-      @Parameters(paramLabel = "FILE") Path file) {
+      @Parameters(paramLabel = "FILE", description = "The backup file.") Path file) {
     Configuration node = configuration.load().configuration();
     Set<Choice> choices = EnumSet.noneOf(Choice.class);
     if (drill) {

@@ -54,7 +54,9 @@ final class ContractCommand extends DocumentCommand {
       description =
           "Lists the changes between two contract files. Exits with 1 unless all are known to be"
               + " safe. Needs no node.")
-  int diff(@Parameters(paramLabel = "OLD") Path old, @Parameters(paramLabel = "NEW") Path next) {
+  int diff(
+      @Parameters(paramLabel = "OLD", description = "The earlier contract file.") Path old,
+      @Parameters(paramLabel = "NEW", description = "The changed contract file.") Path next) {
     Contract before = compared(old);
     Contract after = compared(next);
     if (before == null || after == null) {
@@ -128,7 +130,7 @@ final class ContractCommand extends DocumentCommand {
       description = "Answers calls and publishes events with a contract file's examples.")
   int mock(
       @Mixin ClientOptions client,
-      @Parameters(paramLabel = "FILE") Path file,
+      @Parameters(paramLabel = "FILE", description = "The contract file.") Path file,
       @Option(
               names = "--interval",
               paramLabel = "DURATION",

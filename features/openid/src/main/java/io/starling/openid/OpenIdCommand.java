@@ -64,7 +64,8 @@ final class OpenIdCommand extends DocumentCommand {
   @Command(
       name = "import",
       description = "Prints the providers in a Bondy realm file as documents. Needs no node.")
-  int importFromBondy(@Parameters(paramLabel = "FILE") Path file) {
+  int importFromBondy(
+      @Parameters(paramLabel = "FILE", description = "The Bondy realm file.") Path file) {
     try {
       BondyProviders converted = BondyProviders.of(DocumentText.read(Documents.read(file)));
       terminal().print(Documents.yaml(converted.documents()).stripTrailing());

@@ -34,7 +34,9 @@ final class ApiCommand extends DocumentCommand {
   @Command(
       name = "openapi",
       description = "Prints an API's OpenAPI 3.1 document. Use --json for JSON.")
-  int openapi(@Mixin AdminOptions admin, @Parameters(paramLabel = "ID") String id) {
+  int openapi(
+      @Mixin AdminOptions admin,
+      @Parameters(paramLabel = "ID", description = "The id of the API.") String id) {
     return admin.run("api.openapi", List.of(id));
   }
 
@@ -58,8 +60,9 @@ final class ApiCommand extends DocumentCommand {
           "Shows which call an HTTP request would make. With --result, also shows the"
               + " response. Needs no node.")
   int test(
-      @Parameters(paramLabel = "FILE") Path file,
-      @Parameters(paramLabel = "METHOD") String method,
+      @Parameters(paramLabel = "FILE", description = "The file with the API.") Path file,
+      @Parameters(paramLabel = "METHOD", description = "The HTTP method, such as GET.")
+          String method,
       @Parameters(
               paramLabel = "PATH",
               description = "The request path, including its query string.")

@@ -103,7 +103,8 @@ public abstract class DocumentCommand {
         argument("REALM", String.class, realm -> realm);
       }
       if (verb.equals("load")) {
-        argument("FILE", Path.class, DocumentCommand.this::read);
+        argument(
+            "FILE", Path.class, DocumentCommand.this::read, "The file, or - for standard input.");
         flag("strict", "Treats warnings, such as unknown keys, as errors.");
       } else if (isList()) {
         spec.addMixin("page", CommandSpec.forAnnotatedObject(page, factory));

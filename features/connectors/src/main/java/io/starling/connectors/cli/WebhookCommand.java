@@ -59,7 +59,11 @@ public final class WebhookCommand {
   int add(
       @Mixin AdminOptions admin,
       @Mixin Target webhook,
-      @Parameters(index = "2", paramLabel = "TOPIC") String topic,
+      @Parameters(
+              index = "2",
+              paramLabel = "TOPIC",
+              description = "The topic whose events are sent.")
+          String topic,
       @Parameters(
               index = "3",
               paramLabel = "URL",

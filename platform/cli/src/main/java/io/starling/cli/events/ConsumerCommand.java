@@ -177,7 +177,7 @@ public final class ConsumerCommand {
   int load(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM") String realm,
-      @Parameters(paramLabel = "FILE") Path file,
+      @Parameters(paramLabel = "FILE", description = "A JSON or YAML file.") Path file,
       @Option(
               names = "--force",
               description = "Loads them even if that discards unprocessed events.")
@@ -191,7 +191,8 @@ public final class ConsumerCommand {
           "Validates files without a node. With the arguments REALM FILE, asks a node instead.")
   int check(
       @Mixin AdminOptions admin,
-      @Parameters(paramLabel = "FILE", arity = "1..*") List<Path> files,
+      @Parameters(paramLabel = "FILE", arity = "1..*", description = "A JSON or YAML file.")
+          List<Path> files,
       @Option(names = "--strict", description = "Treats warnings as errors.") boolean strict) {
     String first = files.getFirst().toString();
     boolean isFile =

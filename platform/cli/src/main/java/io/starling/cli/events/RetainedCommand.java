@@ -18,7 +18,7 @@ public final class RetainedCommand {
   int delete(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM") String realm,
-      @Parameters(paramLabel = "TOPIC") String topic,
+      @Parameters(paramLabel = "TOPIC", description = "The topic or pattern.") String topic,
       @Option(
               names = "--match",
               paramLabel = "POLICY",

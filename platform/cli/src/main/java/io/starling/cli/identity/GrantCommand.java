@@ -109,8 +109,9 @@ public final class GrantCommand {
           @Nullable List<String> groups,
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "USER", description = "A user, or anonymous.") String user,
-      @Parameters(paramLabel = "PERMISSION") String permission,
-      @Parameters(paramLabel = "URI") String uri) {
+      @Parameters(paramLabel = "PERMISSION", description = "The permission, such as wamp.call.")
+          String permission,
+      @Parameters(paramLabel = "URI", description = "The procedure or topic.") String uri) {
     return admin.run(
         "rbac.explain",
         match == null

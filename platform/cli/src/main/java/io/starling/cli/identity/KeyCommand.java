@@ -35,7 +35,7 @@ public final class KeyCommand {
   int revoke(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
-      @Parameters(paramLabel = "ID") String id) {
+      @Parameters(paramLabel = "ID", description = "The id of the key.") String id) {
     return admin.run("key.revoke", List.of(realm, GeneratedId.SIGNING_KEY.of(id)));
   }
 

@@ -61,7 +61,11 @@ public final class SourceCommand {
       @Parameters(paramLabel = "NAME", description = "A user, 'all' or 'anonymous'.") String user,
       @Parameters(paramLabel = "NETWORK", description = "The network as 'source list' shows it.")
           String network,
-      @Parameters(paramLabel = "METHOD", arity = "0..1") @Nullable String method) {
+      @Parameters(
+              paramLabel = "METHOD",
+              arity = "0..1",
+              description = "The login method. Default: all methods.")
+          @Nullable String method) {
     return admin.run(
         "source.delete",
         method == null ? List.of(realm, user, network) : List.of(realm, user, network, method));
@@ -74,7 +78,8 @@ public final class SourceCommand {
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "NAME", description = "The name of the user.") String user,
-      @Parameters(paramLabel = "ADDRESS", arity = "0..1") @Nullable String address) {
+      @Parameters(paramLabel = "ADDRESS", arity = "0..1", description = "The client's IP address.")
+          @Nullable String address) {
     return admin.run(
         "source.match",
         address == null ? List.of(realm, user) : List.of(realm, user, address),

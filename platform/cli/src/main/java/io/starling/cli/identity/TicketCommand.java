@@ -112,7 +112,8 @@ public final class TicketCommand {
                       + " standard input.")
           @Nullable Path file,
       @Parameters(paramLabel = REALM) String realm,
-      @Parameters(paramLabel = "ID", arity = "0..1") @Nullable String id) {
+      @Parameters(paramLabel = "ID", arity = "0..1", description = "The id of the ticket.")
+          @Nullable String id) {
     if ((id == null) == (file == null)) {
       throw new CommandFailure(
           "starling: give either the ticket's id or --ticket-file, but not both");
@@ -127,7 +128,11 @@ public final class TicketCommand {
   int revokeAll(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
-      @Parameters(paramLabel = "USER", arity = "0..1") @Nullable String user) {
+      @Parameters(
+              paramLabel = "USER",
+              arity = "0..1",
+              description = "The name of the user. Default: your own.")
+          @Nullable String user) {
     return admin.run("ticket.revoke_all", realmAnd(realm, user));
   }
 
@@ -136,7 +141,11 @@ public final class TicketCommand {
       @Mixin AdminOptions admin,
       @Mixin PageOptions page,
       @Parameters(paramLabel = REALM) String realm,
-      @Parameters(paramLabel = "USER", arity = "0..1") @Nullable String user) {
+      @Parameters(
+              paramLabel = "USER",
+              arity = "0..1",
+              description = "The name of the user. Default: your own.")
+          @Nullable String user) {
     return admin.list(
         "ticket.list",
         realmAnd(realm, user),

@@ -150,7 +150,12 @@ public final class UserCommand {
   int join(
       @Mixin AdminOptions admin,
       @Mixin Named user,
-      @Parameters(index = "2..*", paramLabel = "GROUP", arity = "1..*") List<String> groups) {
+      @Parameters(
+              index = "2..*",
+              paramLabel = "GROUP",
+              arity = "1..*",
+              description = "The name of a group.")
+          List<String> groups) {
     return admin.run("user.add_groups", user.and(groups));
   }
 
@@ -158,7 +163,12 @@ public final class UserCommand {
   int leave(
       @Mixin AdminOptions admin,
       @Mixin Named user,
-      @Parameters(index = "2..*", paramLabel = "GROUP", arity = "1..*") List<String> groups) {
+      @Parameters(
+              index = "2..*",
+              paramLabel = "GROUP",
+              arity = "1..*",
+              description = "The name of a group.")
+          List<String> groups) {
     return admin.run("user.remove_groups", user.and(groups));
   }
 
@@ -168,7 +178,11 @@ public final class UserCommand {
   int addAlias(
       @Mixin AdminOptions admin,
       @Mixin Named user,
-      @Parameters(index = "2", paramLabel = "ALIAS") String alias) {
+      @Parameters(
+              index = "2",
+              paramLabel = "ALIAS",
+              description = "Another login name for the user.")
+          String alias) {
     return admin.run("user.add_alias", user.and(alias));
   }
 
@@ -176,7 +190,11 @@ public final class UserCommand {
   int removeAlias(
       @Mixin AdminOptions admin,
       @Mixin Named user,
-      @Parameters(index = "2", paramLabel = "ALIAS") String alias) {
+      @Parameters(
+              index = "2",
+              paramLabel = "ALIAS",
+              description = "Another login name for the user.")
+          String alias) {
     return admin.run("user.remove_alias", user.and(alias));
   }
 

@@ -25,7 +25,11 @@ public final class LogCommand {
               + " A logger name without a level resets that logger.")
   int set(
       @Mixin AdminOptions admin,
-      @Parameters(paramLabel = "LOGGER=LEVEL", arity = "1..*") List<String> changes) {
+      @Parameters(
+              paramLabel = "LOGGER=LEVEL",
+              arity = "1..*",
+              description = "A logger and its new level.")
+          List<String> changes) {
     Map<String, @Nullable String> levels = new LinkedHashMap<>();
     for (String change : changes) {
       int equals = change.indexOf('=');

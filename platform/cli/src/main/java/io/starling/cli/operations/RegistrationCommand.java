@@ -35,7 +35,8 @@ public final class RegistrationCommand {
       @Mixin AdminOptions admin,
       @Mixin PageOptions page,
       @Parameters(paramLabel = "REALM") String realm,
-      @Parameters(paramLabel = "REGISTRATION") long registration) {
+      @Parameters(paramLabel = "REGISTRATION", description = "The id of the registration.")
+          long registration) {
     return admin.run(
         "registration.callee.list",
         List.of(realm, GeneratedId.REGISTRATION.of(registration)),

@@ -80,7 +80,7 @@ public final class SessionCommand {
   int get(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
-      @Parameters(paramLabel = "SESSION") long session) {
+      @Parameters(paramLabel = "SESSION", description = "The id of the session.") long session) {
     return admin.run("session.get", List.of(realm, GeneratedId.SESSION.of(session)));
   }
 
@@ -98,7 +98,7 @@ public final class SessionCommand {
                       + " session keeps draining. Default: ${DEFAULT-VALUE}.")
           Duration wait,
       @Parameters(paramLabel = REALM) String realm,
-      @Parameters(paramLabel = "SESSION") long id)
+      @Parameters(paramLabel = "SESSION", description = "The id of the session.") long id)
       throws InterruptedException {
     List<Object> args = List.of(realm, GeneratedId.SESSION.of(id));
     long begin = System.nanoTime();
@@ -147,7 +147,8 @@ public final class SessionCommand {
               description = "A human-readable message to send in GOODBYE.")
           @Nullable String message,
       @Parameters(paramLabel = REALM) String realm,
-      @Parameters(paramLabel = "SESSION", arity = "0..1") @Nullable Long session) {
+      @Parameters(paramLabel = "SESSION", arity = "0..1", description = "The id of the session.")
+          @Nullable Long session) {
     if ((user == null) == (session == null)) {
       throw new CommandFailure("starling: give either a session id or --user, but not both");
     }

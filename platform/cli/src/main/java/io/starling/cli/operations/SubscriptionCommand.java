@@ -34,7 +34,8 @@ public final class SubscriptionCommand {
       @Mixin AdminOptions admin,
       @Mixin PageOptions page,
       @Parameters(paramLabel = "REALM") String realm,
-      @Parameters(paramLabel = "SUBSCRIPTION") long subscription) {
+      @Parameters(paramLabel = "SUBSCRIPTION", description = "The id of the subscription.")
+          long subscription) {
     return admin.run(
         "subscription.subscriber.list",
         List.of(realm, GeneratedId.SUBSCRIPTION.of(subscription)),

@@ -114,7 +114,7 @@ public final class WhyCommand {
                       + " {\"eligible_authid\": [\"bob\"]}.")
           @Nullable String options,
       @Mixin GroupOption groups,
-      @Parameters(paramLabel = "TOPIC") String topic) {
+      @Parameters(paramLabel = "TOPIC", description = "The topic of the event.") String topic) {
     Map<String, Object> keywords = new HashMap<>(groups.keywords());
     if (options != null) {
       keywords.put("options", Json.readArgument(options));
@@ -137,7 +137,8 @@ public final class WhyCommand {
               description = "The caller: a user, or 'anonymous'.")
           String caller,
       @Mixin GroupOption groups,
-      @Parameters(paramLabel = "PROCEDURE") String procedure) {
+      @Parameters(paramLabel = "PROCEDURE", description = "The procedure that is called.")
+          String procedure) {
     return explain(admin, "why.call", in.before(procedure, caller), groups.keywords());
   }
 

@@ -9,7 +9,7 @@ public final class TaskId {
   @Parameters(index = "0", paramLabel = "REALM")
   private String realm = "";
 
-  @Parameters(index = "1", paramLabel = "ID")
+  @Parameters(index = "1", paramLabel = "ID", description = "The id of the task.")
   private String id = "";
 
   TaskId() {}
