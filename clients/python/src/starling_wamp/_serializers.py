@@ -8,6 +8,7 @@ import dataclasses
 import datetime
 import decimal
 import enum
+import functools
 import io
 import json
 import uuid
@@ -146,17 +147,25 @@ def is_pydantic(kind: object) -> bool:
     return hasattr(kind, '__pydantic_core_schema__') or hasattr(kind, '__get_pydantic_core_schema__')
 
 
+@functools.lru_cache(maxsize=256)
+def _inspect(kind: type) -> tuple[bool, tuple[str, ...] | None]:
+    """Returns whether Pydantic dumps a class, and the names of its fields if it is a dataclass."""
+    is_model = is_pydantic(kind) and not hasattr(kind, 'get_secret_value')  # A secret would become asterisks.
+    return is_model, tuple(field.name for field in dataclasses.fields(kind)) if dataclasses.is_dataclass(kind) else None
+
+
 def simplify(value: object) -> object:
     """Converts the outermost level of a typed value."""
     kind: Any = type(value)
-    if is_pydantic(kind) and not hasattr(kind, 'get_secret_value'):  # A secret would become asterisks.
+    is_model, field_names = _inspect(kind)
+    if is_model:
         from . import _pydantic
 
         return _pydantic.dump(value)
     if dump := getattr(value, 'model_dump', None):
         return dump(mode='json', by_alias=True)
-    if dataclasses.is_dataclass(value) and not isinstance(value, type):
-        return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
+    if field_names is not None:
+        return {name: getattr(value, name) for name in field_names}
     match value:
         case enum.Enum():
             return value.value

@@ -47,6 +47,8 @@ class Shape:
     """Each `$ref` in it is a Recursion or a Pydantic TypeAdapter, until `standalone` replaces it."""
     convert: Callable[[Any], Any]
     """Raises Mismatch."""
+    unchanged: frozenset[type] = frozenset()
+    """Only for scalars: the types whose values `convert` returns as they are, so that a container can skip the call."""
 
     def convert_at(self, key: object, value: Any) -> Any:
         try:
@@ -169,7 +171,7 @@ def _scalar(kind: type) -> Shape:
             return float(value)
         raise _expected(_SCALARS[kind], value)
 
-    return Shape({'type': _SCALARS[kind]}, convert)
+    return Shape({'type': _SCALARS[kind]}, convert, frozenset([kind]))
 
 
 def _to_bytes(value: Any) -> bytes:
@@ -231,16 +233,19 @@ def _union(options: list[Shape]) -> Shape:
             raise Mismatch(str(outcome))
         return outcome
 
-    return Shape({'anyOf': [option.schema for option in options]}, convert)
+    kinds = [option.unchanged for option in options]
+    unchanged = frozenset[type]().union(*kinds) if all(kinds) else frozenset()
+    return Shape({'anyOf': [option.schema for option in options]}, convert, unchanged)
 
 
 def _collection(kind: type, item: Shape) -> Shape:
     def convert(value: Any) -> Any:
         if not isinstance(value, list):
             raise _expected('array', value)
-        items = [item.convert_at(index, element) for index, element in enumerate(value)]
+        if not item.unchanged.issuperset(map(type, value)):
+            value = [item.convert_at(index, element) for index, element in enumerate(value)]
         try:
-            return kind(items)
+            return kind(value)
         except TypeError as error:
             raise Mismatch(str(error)) from None
 
@@ -268,13 +273,19 @@ def _mapping(item: Shape) -> Shape:
 
 def _record(make: Callable[..., Any], fields: Mapping[str, Shape], required: Collection[str]) -> Shape:
     """Ignores unknown keys, so that a sender can add a field before its receivers know it."""
+    required_keys = frozenset(required)
+    steps = [(name, shape.unchanged, shape.convert_at) for name, shape in fields.items()]
 
     def convert(value: Any) -> Any:
         if not isinstance(value, dict):
             raise _expected('object', value)
-        if missing := [name for name in required if name not in value]:
-            raise Mismatch(f'missing {", ".join(missing)}')
-        converted = {name: shape.convert_at(name, value[name]) for name, shape in fields.items() if name in value}
+        if not value.keys() >= required_keys:
+            raise Mismatch(f'missing {", ".join(name for name in required if name not in value)}')
+        converted = {}
+        for name, unchanged, convert_at in steps:
+            if name in value:
+                item = value[name]
+                converted[name] = item if type(item) in unchanged else convert_at(name, item)
         try:
             return make(**converted)
         except ValueError as error:  # `__post_init__` has refused the values.
@@ -288,7 +299,8 @@ def _annotated(hint: Any, inner: Callable[[Any], Shape]) -> Shape:
     base, *metadata = typing.get_args(hint)
     descriptions = [item for item in metadata if isinstance(item, str)]
     shape = inner(base) if len(descriptions) == len(metadata) else _pydantic(hint)
-    return Shape(shape.schema | {'description': ' '.join(descriptions)}, shape.convert) if descriptions else shape
+    described = shape.schema | {'description': ' '.join(descriptions)}
+    return dataclasses.replace(shape, schema=described) if descriptions else shape
 
 
 def _pydantic(hint: Any) -> Shape:
