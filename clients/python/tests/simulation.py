@@ -283,7 +283,8 @@ class Router:
             if not self._is_starling or request[2]['x_id'] not in self._publication_ids:
                 self._publication_ids.add(request[2]['x_id'])
                 self.effects += request[4]
-            session.send([wamp.PUBLISHED, id_, 1])
+            if request[2].get('acknowledge'):
+                session.send([wamp.PUBLISHED, id_, 1])
         elif uri.startswith('starling.session.'):
             session.send([wamp.RESULT, id_, {}, [], {'expires_in': self.welcome.get('x_expires_in')}])
         else:

@@ -52,7 +52,7 @@ class Trial:
         try:
             request = self.engine.requests.submit(
                 code,
-                [{'x_id': str(number)}, 'uri', [number]],
+                [{'x_id': str(number), 'acknowledge': True}, 'uri', [number]],
                 outcomes,
                 repeatable=repeatable,
                 timeout=self.chance.choice([None, None, 3]),

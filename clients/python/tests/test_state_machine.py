@@ -21,9 +21,9 @@ def status(world):
     return world.engine.connection.state.status
 
 
-def submit(world, code=CALL, value=1):
-    outcomes = Outcomes()
-    world.engine.requests.submit(code, [{'x_id': str(value)}, 'uri', [value]], outcomes, repeatable=code == PUBLISH)
+def submit(world, code=CALL, value=1, acknowledge=True):
+    outcomes, options = Outcomes(), {'x_id': str(value)} | ({'acknowledge': acknowledge} if code == PUBLISH else {})
+    world.engine.requests.submit(code, [options, 'uri', [value]], outcomes, repeatable=code == PUBLISH)
     return outcomes
 
 
@@ -180,6 +180,20 @@ def test_a_timeout_is_left_to_a_connected_starling(
     assert outcomes == []
     world.run(0.02)
     assert [(error.uri, error.dispatched) for error in outcomes] == [('wamp.error.timeout', 'unknown')]
+
+
+@pytest.mark.parametrize('proof', ['heartbeat', 'resumed', 'lost'])
+def test_a_publication_without_an_acknowledgement_is_confirmed_by_a_later_reply(proof: str) -> None:
+    world, changes = connected(), []
+    requests = world.engine.requests
+    assert len(submit(world, PUBLISH, acknowledge=False)) == 1 and not requests.is_confirmed
+    if proof != 'heartbeat':
+        go_offline(world)
+        requests.confirm(lambda: changes.append(requests.is_confirmed))
+        world.is_reachable = proof == 'resumed'
+    world.run(RESUME_TIMEOUT + 1)
+    assert requests.is_confirmed and changes == ([] if proof == 'heartbeat' else [True])
+    assert world.router.effects == ([] if proof == 'lost' else [1])
 
 
 def test_a_sent_call_fails_when_the_time_for_resuming_is_over():

@@ -45,13 +45,15 @@ async def call_with_progress(
 
 
 async def publish(runtime: Runtime, topic: str | Topic, args: Any, kwargs: dict[str, Any]) -> int:
-    options: dict[str, Any] = {'acknowledge': True, 'x_id': os.urandom(12).hex()}
+    acknowledge = not isinstance(topic, Topic) or bool(topic.acknowledge)
+    options: dict[str, Any] = {'x_id': os.urandom(12).hex()} if acknowledge else {}
     if isinstance(topic, Topic):
         options |= given(x_id=topic.id, retain=topic.retain or None, disclose_me=topic.disclose_me or None)
-        options |= {'exclude_me': topic.exclude_me, **_options.checked('PUBLISH', topic.options), 'acknowledge': True}
+        options |= {'exclude_me': topic.exclude_me, **_options.checked('PUBLISH', topic.options)}
         topic = topic.uri
     else:
         _options.refuse_receivers_in_payload(kwargs)
+    options['acknowledge'] = acknowledge
     _tracing.inject(options)
     reply = _Reply(runtime)
     request = runtime.engine.requests.submit(PUBLISH, _fields(options, topic, args, kwargs), reply, repeatable=True)
@@ -60,6 +62,8 @@ async def publish(runtime: Runtime, topic: str | Topic, args: Any, kwargs: dict[
         publication: int = (await reply.of(request))[2]
     finally:
         runtime.work_finished('publication')
+    if not acknowledge:
+        await runtime.pace()
     return publication
 
 

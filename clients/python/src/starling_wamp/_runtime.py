@@ -8,6 +8,7 @@ import dataclasses
 import json
 import logging
 import ssl
+import time
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any, Literal
 
@@ -26,6 +27,9 @@ _log = logging.getLogger('starling_wamp')
 
 Token = str | Callable[[], str | Awaitable[str]]
 Work = Literal['handler', 'publication']
+
+TURN = 0.002
+"""Seconds after which a series of events or publications lets other work run."""
 
 
 @dataclasses.dataclass(frozen=True)
@@ -69,6 +73,7 @@ class Runtime:
         self._settings = settings
         self._unfinished: dict[Work, int] = {'handler': 0, 'publication': 0}
         self._closing_since = 0.0
+        self._turn_deadline = 0.0
         self._last_notification: asyncio.Task[None] | None = None
 
     @property
@@ -124,6 +129,14 @@ class Runtime:
         await asyncio.sleep(0)
         await self.host.changed.until(lambda: self.state.status == 'connected' and self.host.is_writable)
 
+    async def pace(self) -> None:
+        """Slows a sender that waits for no reply: after each turn, lets other tasks run, and waits out congestion."""
+        if time.monotonic() > self._turn_deadline:
+            await asyncio.sleep(0)
+            # Without a connection, the next request waits in the queue, which has limits.
+            await self.host.changed.until(lambda: self.state.status != 'connected' or self.host.is_writable)
+            self._turn_deadline = time.monotonic() + TURN
+
     def has_time_for_an_event(self) -> bool:
         """A backlog gets half of the drain timeout, so that its last handler need not be canceled midway."""
         return not self.is_closing or self.host.time() - self._closing_since < self.limits.drain_timeout / 2
@@ -145,7 +158,7 @@ class Runtime:
             self._notify(self._settings.on_error, error)
 
     async def _drain_and_leave(self) -> None:
-        offers = self.engine.registrations.withdraw_all()
+        requests, offers = self.engine.requests, self.engine.registrations.withdraw_all()
         for offer in offers:
             offer.when_settled(lambda _: self.host.changed.notify())
 
@@ -157,8 +170,12 @@ class Runtime:
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(self.limits.drain_timeout):
                 await self.host.changed.until(is_drained)
-                self.engine.requests.refuse_more()
+                requests.refuse_more()
                 await self.host.changed.until(lambda: not self._unfinished['publication'])
+                requests.confirm(self.host.changed.notify)
+                await self.host.changed.until(lambda: requests.is_confirmed)
+        if not requests.is_confirmed:
+            _log.warning('closing with no proof that the router has read the publications without an acknowledgement')
         if any(self._unfinished.values()):
             _log.warning(
                 'closing with %(handler)d handlers and %(publication)d publications open', {**self._unfinished}

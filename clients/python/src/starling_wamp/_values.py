@@ -59,6 +59,8 @@ class Topic:
     exclude_me: bool = True
     """Whether the publishing client's own subscriptions skip the event."""
     disclose_me: bool = False
+    acknowledge: bool = True
+    """With False, `publish` returns 0 once the connection has taken the event, and a loss goes unnoticed."""
     options: Mapping[str, Any] = dataclasses.field(default_factory=dict)
     """Further options of the PUBLISH message."""
 

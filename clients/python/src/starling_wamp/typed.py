@@ -86,6 +86,7 @@ class PublishOptions(TypedDict, total=False):
     retain: bool
     exclude_me: bool
     disclose_me: bool
+    acknowledge: bool
     options: Mapping[str, Any]
 
 

@@ -45,8 +45,7 @@ class Heartbeat:
         self._ticks_since_ping += 1
         if self._ticks_since_ping == _PING_TICK:  # Even during a download, which delays the router's own pings.
             self._ticks_since_ping = 0
-            # Other routers answer with an error, which proves just as well that they are there.
-            session.request(CALL, [{}, 'starling.session.ping'], lambda _: None)
+            session.ping()
         self.start(session)
 
 

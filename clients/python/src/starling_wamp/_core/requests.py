@@ -7,7 +7,7 @@ from typing import Protocol
 from .._errors import ClientClosed, ConnectionLost, Dispatched, WampError, request_error
 from .._serializers import Serializer
 from .._values import Limits
-from .messages import CALL, CANCEL, ERROR, PUBLISH, RESULT, Message, error_in
+from .messages import CALL, CANCEL, ERROR, PUBLISH, PUBLISHED, RESULT, Message, error_in
 from .ports import Host, Slot
 from .session import Session, encode
 
@@ -35,6 +35,7 @@ class Request:
         'first_sender',
         'first_sent_at',
         'id',
+        'is_answered',
         'is_repeatable',
         'needs_live_state',
         'outcome',
@@ -50,6 +51,7 @@ class Request:
         self.is_repeatable = is_repeatable
         self.timeout = timeout
         self.id = 0
+        self.is_answered = True
         self.needs_live_state = False
         self.first_sender: Session | None = None
         self.first_sent_at = 0.0
@@ -72,6 +74,20 @@ class Requests:
         self._queue: dict[Request, None] = {}
         self._queued_bytes = 0
         self._refusal: Callable[[], WampError] | None = None
+        self._unanswered_senders: set[Session] = set()
+        """The sessions that have published without an acknowledgement."""
+        self._on_confirmation: Callable[[], None] = lambda: None
+
+    @property
+    def is_confirmed(self) -> bool:
+        """Whether each publication without an acknowledgement has reached the router, or has lost its session."""
+        return all(session.is_confirmed for session in self._unanswered_senders)
+
+    def confirm(self, on_change: Callable[[], None]) -> None:
+        """Asks the router for the proof that `is_confirmed` needs. `on_change` reports that it may have changed."""
+        self._on_confirmation = on_change
+        for session in self._unanswered_senders:
+            session.ping(on_change)
 
     def submit(
         self, code: int, fields: Message, outcome: Outcome, *, repeatable: bool, timeout: float | None = None
@@ -82,6 +98,7 @@ class Requests:
         session = self._session
         data = encode(self._serializer, [code, session.next_request if session else 0, *fields])
         request = Request(code, data, outcome, repeatable, timeout)
+        request.is_answered = code != PUBLISH or fields[0].get('acknowledge', False)
         request.needs_live_state = code == PUBLISH and any(map(fields[0].get, _LIVE_STATE_OPTIONS))
         if session is not None:
             self._send(session, request)
@@ -137,6 +154,8 @@ class Requests:
             else:
                 self._fail(request, ConnectionLost(f'the session was lost: {reason}'))
         self._queue |= later
+        self._unanswered_senders.discard(session)
+        self._on_confirmation()
 
     def refuse_more(self) -> None:
         """Lets only the open requests finish."""
@@ -163,6 +182,10 @@ class Requests:
     def _send(self, session: Session, request: Request) -> None:
         if request.needs_live_state and not session.has_extension('retained_state'):
             raise request_error('wamp.error.feature_not_supported', 'the router has no live state')
+        if not request.is_answered:
+            self._unanswered_senders.add(session)
+            request.outcome.succeed([PUBLISHED, session.request_encoded(request.data, None), 0])
+            return
         request.id = session.request_encoded(request.data, functools.partial(self._on_reply, session, request))
         self._sent[request] = session
         if request.first_sender is None:

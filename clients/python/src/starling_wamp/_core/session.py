@@ -6,7 +6,7 @@ from typing import Any
 
 from .._errors import request_error
 from .._serializers import Serializer
-from .messages import RECEIVED, Message
+from .messages import CALL, RECEIVED, Message
 from .ports import Link
 
 OnReply = Callable[[Message], None]
@@ -41,6 +41,13 @@ class Session:
         self._unacknowledged: collections.deque[bytes] = collections.deque()
         self._acknowledged = 0
         self._unreported_bytes = 0
+        self._last_unanswered = 0
+        self._last_answered_ping = 0
+
+    @property
+    def is_confirmed(self) -> bool:
+        """Whether a ping has proved that the router has read all requests that get no reply."""
+        return self._last_unanswered <= self._last_answered_ping
 
     @property
     def is_attached(self) -> bool:
@@ -67,13 +74,25 @@ class Session:
         """Sends a request, and returns its id. `on_reply` is not called if the session ends first."""
         return self.request_encoded(encode(self._serializer, [code, self.next_request, *fields]), on_reply)
 
-    def request_encoded(self, data: bytes, on_reply: OnReply) -> int:
-        """Sends a request that was encoded with the id `next_request`."""
+    def request_encoded(self, data: bytes, on_reply: OnReply | None) -> int:
+        """Sends a request that was encoded with the id `next_request`. Without `on_reply`, it gets no reply."""
         self._send(data)
         request = self.next_request
         self.next_request += 1
-        self.awaited[request] = on_reply
+        if on_reply is None:
+            self._last_unanswered = request
+        else:
+            self.awaited[request] = on_reply
         return request
+
+    def ping(self, then: Callable[[], None] = lambda: None) -> None:
+        """Other routers answer with an error, which proves just as much."""
+
+        def on_reply(_: Message) -> None:
+            self._last_answered_ping = max(self._last_answered_ping, request)
+            then()
+
+        request = self.request(CALL, [{}, 'starling.session.ping'], on_reply)
 
     def count_received(self, size: int) -> None:
         self.last_size = size
