@@ -2,7 +2,10 @@
 
 import asyncio
 import contextlib
+import contextvars
+import inspect
 import logging
+import time
 from collections.abc import Awaitable, Callable
 from typing import Any, Self
 
@@ -11,7 +14,7 @@ from ._calls import when_dropped
 from ._core.ports import backoff
 from ._errors import ClientClosed, WampError
 from ._host import Signal
-from ._runtime import Runtime
+from ._runtime import TURN, Runtime
 from ._values import Event, Gap
 
 _log = logging.getLogger('starling_wamp')
@@ -80,7 +83,10 @@ class Subscription:
         self.topic = inbox.reader.feed.topic
         self._runtime = runtime
         self._inbox = inbox
-        self._on_event = runtime.host.awaitable(handler)
+        self._handler: Callable[[Event], Any] = handler
+        self._take_turn = None if inspect.iscoroutinefunction(handler) else runtime.host.awaitable(self._handle_waiting)
+        self._current: Event | Gap | None = None
+        """The item that a handler has got, and that is still in the backlog."""
         self._on_gap = runtime.host.awaitable(on_gap or _log_gap)
         inbox.reader.is_sealed = runtime.is_closing
         runtime.handled_readers.add(inbox.reader)
@@ -106,23 +112,53 @@ class Subscription:
                 await self._handle(item)
             finally:
                 runtime.work_finished('handler')
-            reader.remove(item)
+            if self._current is not None:
+                reader.advance(self._current)
+                self._current = None
+            reader.feed.resume_if_drained()
         runtime.handled_readers.remove(reader)
         runtime.host.changed.notify()
 
     async def _handle(self, item: Event | Gap) -> None:
         try:
             if isinstance(item, Gap):
+                self._current = item
                 await self._on_gap(item)
-            else:
+            elif self._take_turn is None:
+                self._current = item
                 with _tracing.continued(item.details):
-                    await self._on_event(item)
+                    await self._handler(item)
+            elif unfinished := await self._take_turn():
+                event, awaitable = unfinished
+                with _tracing.continued(event.details):
+                    await awaitable
         except (Exception, asyncio.CancelledError) as error:
             if not isinstance(error, Exception):
                 if _is_canceled():
                     raise
                 error = RuntimeError('the handler awaited something that was canceled')
             self._runtime.report(f'the handler of {self.topic} failed', error)
+
+    def _handle_waiting(self) -> tuple[Event, Awaitable[object]] | None:
+        """Runs in a thread, and handles events for one turn, because a change of threads costs more than most events.
+
+        Whatever needs the event loop ends the turn: a gap, an exception, closing, or an awaitable result.
+        """
+        reader, deadline = self._inbox.reader, time.monotonic() + TURN
+        while isinstance(event := reader.first(), Event):
+            self._current = event
+            result = contextvars.copy_context().run(self._call_traced, event)
+            if result is not None and inspect.isawaitable(result):
+                return event, result
+            if self._runtime.is_closing or time.monotonic() > deadline:
+                break
+            reader.advance(event)
+            self._current = None
+        return None
+
+    def _call_traced(self, event: Event) -> object:
+        with _tracing.continued(event.details):
+            return self._handler(event)
 
 
 class EventStream:

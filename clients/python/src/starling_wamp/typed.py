@@ -6,6 +6,7 @@ A type checker verifies each use. At run time the values are plain dictionaries 
 """
 
 import dataclasses
+import inspect
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any, ClassVar, Generic, Self, TypeAlias, TypedDict, TypeVar, Unpack, cast
 
@@ -254,11 +255,14 @@ class _Subscribable(Generic[Payload, Parameters]):
         **options: Unpack[SubscribeOptions],
     ) -> Subscription:
         """Calls `handler` with each event, as `Client.subscribe` does."""
-        handle = client._runtime.host.awaitable(handler)
 
-        async def on_event(event: Event) -> None:
-            await handle(self.read(event))
+        def call(event: Event) -> Any:
+            return handler(self.read(event))
 
+        async def call_and_await(event: Event) -> None:
+            await call(event)
+
+        on_event = call_and_await if inspect.iscoroutinefunction(handler) else call
         return await client.subscribe(self.uri, on_event, match=self.match, **options)
 
     async def watch_map(self, client: Client) -> LiveMap[Payload]:

@@ -2,6 +2,7 @@
 
 import collections
 import dataclasses
+import threading
 from collections.abc import Callable
 from typing import Any, Protocol
 
@@ -21,7 +22,7 @@ class Receiver(Protocol):
 
 
 class Reader:
-    """One consumer of a subscription's events, such as a handler."""
+    """One consumer of a subscription's events, such as a handler. A handler's thread can call `first` and `advance`."""
 
     def __init__(self, feed: 'Feed', limits: Limits, retained: bool, on_change: Callable[[], None]) -> None:
         self.feed = feed
@@ -38,17 +39,24 @@ class Reader:
         self._on_change = on_change
         self._backlog: collections.deque[tuple[Event | Gap, int]] = collections.deque()
         self._bytes = 0
+        self._lock = threading.Lock()
 
     def first(self) -> Event | Gap | None:
-        return self._backlog[0][0] if self._backlog else None
+        with self._lock:
+            return self._backlog[0][0] if self._backlog else None
 
     def remove(self, item: Event | Gap) -> None:
         """Notes that the item which `first` returned has been handled. The reader may have been closed since."""
+        self.advance(item)
+        self.feed.resume_if_drained()
+
+    def advance(self, item: Event | Gap) -> None:
+        """Like `remove`, but leaves a paused feed to the caller."""
         if isinstance(item, Event) and item.position is not None:
             self.position = item.position
-        if self.first() is item:
-            self._bytes -= self._backlog.popleft()[1]
-            self.feed.resume_if_drained()
+        with self._lock:
+            if self._backlog and self._backlog[0][0] is item:
+                self._bytes -= self._backlog.popleft()[1]
 
     def end_retained(self) -> None:
         self.awaits_retained = False
@@ -63,8 +71,9 @@ class Reader:
 
     def close(self) -> None:
         """Unsubscribes, and discards the backlog."""
-        self._backlog.clear()
-        self._bytes = 0
+        with self._lock:
+            self._backlog.clear()
+            self._bytes = 0
         if not self.is_closed:
             self.end(None)
             self.feed.remove(self)
@@ -80,19 +89,21 @@ class Reader:
         if event.position is None and self.is_filled_to(1):
             self.add_gap(Gap(self.feed.topic, 'overflow', 1))
             return
-        self._backlog.append((event, size))
-        self._bytes += size
+        with self._lock:
+            self._backlog.append((event, size))
+            self._bytes += size
         self._on_change()
 
     def add_gap(self, gap: Gap) -> None:
         if self.is_sealed:
             return
         # Gaps that follow each other become one, which bounds their number. The first item may be in a handler.
-        if len(self._backlog) > 1 and isinstance(last := self._backlog[-1][0], Gap):
-            self._backlog.pop()
-            missed = None if last.missed is None or gap.missed is None else last.missed + gap.missed
-            gap = dataclasses.replace(last, missed=missed)
-        self._backlog.append((gap, 0))
+        with self._lock:
+            if len(self._backlog) > 1 and isinstance(last := self._backlog[-1][0], Gap):
+                self._backlog.pop()
+                missed = None if last.missed is None or gap.missed is None else last.missed + gap.missed
+                gap = dataclasses.replace(last, missed=missed)
+            self._backlog.append((gap, 0))
         self._on_change()
 
 
