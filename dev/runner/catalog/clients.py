@@ -13,7 +13,7 @@ TOOLS: list[Tool] = [
         'bench/js-clients.sh', "The TypeScript client's CPU time per message, compared with wampy and Autobahn|JS",
         Smallest('feature-benchmarks', '1000 1', minutes=1, needs=[NODE, NPM])),
     Script(
-        'bench/python_client.py', "The Python client's calls per CPU second, compared with Autobahn|Python",
+        'bench/python_client.py', "The Python client's CPU time for calls, events and publications",
         Smallest('feature-benchmarks', '128', minutes=1, needs=[NODE, PYTHON_CLIENT])),
     Script(
         'scripts/generated-client', 'A client that openapi-typescript generates for the admin API',
