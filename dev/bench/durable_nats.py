@@ -68,9 +68,21 @@ def replies(connection: socket.socket) -> Iterator[int]:
     raise ConnectionError('the server has closed the connection')
 
 
-def create_stream(port: int, replicas: int) -> None:
+def expect(connection: socket.socket, counts: dict[bytes, int]) -> None:
+    """Reads until each string has arrived so many times."""
+    received = b''
+    while any(received.count(text) < count for text, count in counts.items()):
+        more = connection.recv(1 << 20)
+        received += more
+        if not more or b'"error"' in received:
+            raise ConnectionError(received)
+        if b'PING' in more:
+            connection.sendall(b'PONG\r\n')
+
+
+def create_stream(port: int, replicas: int, subjects: str = 'orders') -> None:
     """Retries until the servers have elected a leader."""
-    stream = json.dumps({'name': 'ORDERS', 'subjects': ['orders'], 'num_replicas': replicas, 'storage': 'file'})
+    stream = json.dumps({'name': 'ORDERS', 'subjects': [subjects], 'num_replicas': replicas, 'storage': 'file'})
     deadline = time.monotonic() + STARTUP_SECONDS
     while True:
         try:

@@ -25,6 +25,6 @@ TOOLS: list[Tool] = [
         'scripts/library_trial.py', 'Seeded Pydantic, Zod and TypeBox models under their contracts, and changes to them',
         Smallest('client-trials', '2', minutes=2, needs=[NODE, LIBRARIES, NPM, NODEJS_24, PYTHON_CLIENT, LINTERS, CLIENT_CLASS_PATH]), needs_jdk=True),
     Script(
-        'bench/validation.py', 'CPU time of an event that is validated against a contract, compared with an unchecked one',
+        'bench/validation.py', 'CPU time of a message that is validated against a contract, compared with an unchecked one',
         Smallest('feature-benchmarks', '500', minutes=0.5, needs=[NODE, LIBRARIES])),
 ]

@@ -28,6 +28,9 @@ TOOLS: list[Tool] = [
         'bench/durable.py', 'Throughput and CPU time of durable events, compared with JetStream',
         Smallest('cluster-benchmarks', '1 1 --warm-up 0', minutes=2, needs=[NODE, LIBRARIES, NATS])),
     Script(
+        'bench/history_pages.py', 'CPU time of a wildcard page of a large history, compared with JetStream',
+        Smallest('cluster-benchmarks', '1000 1', minutes=0.5, needs=[NODE, LIBRARIES, NATS])),
+    Script(
         'bench/durable_rooms.py', 'CPU time of chat rooms on ordinary, durable and followed topics, on three nodes',
         Smallest('cluster-benchmarks', '--seconds 1 --warm-up 1 --subscribers 200', minutes=2, needs=[NODE, LIBRARIES, GENERATOR])),
     Script(
