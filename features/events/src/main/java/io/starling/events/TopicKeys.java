@@ -6,19 +6,20 @@ import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.TopicPattern;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.KeyIndex;
+import io.starling.store.log.KeyIndex.Key;
 import io.starling.store.log.KeyIndex.Numbered;
 import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.TopicFilters;
 import java.io.IOException;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys under which a history indexes an event: a hash of its topic, and of the first two
- * prefixes that end with a dot and are narrower than the history. In the history {@code com.dev.},
- * the topic {@code com.dev.7.temp} is also found by {@code com.dev.7.}. Hashes can collide, so
- * readers check the topic of each event.
+ * The keys under which a history indexes an event: a hash of its topic, of the first two prefixes
+ * that end with a dot and are narrower than the history, and of its last component. In the history
+ * {@code com.dev.}, the topic {@code com.dev.7.temp} is also found by {@code com.dev.7.} and {@code
+ * .temp}. Hashes can collide, so readers check the topic of each event.
  *
  * <p>Threads: safe for all.
  */
@@ -28,6 +29,9 @@ final class TopicKeys implements KeyIndex.Keys {
   private static final int FNV_BASIS = 0x811C_9DC5;
   private static final int FNV_PRIME = 0x0100_0193;
 
+  /** The version that has the last component. */
+  private static final int WITH_SUFFIX = 1;
+
   private static final int EVENTS_MAX = 4_096;
 
   private final boolean hasOneTopic;
@@ -35,9 +39,13 @@ final class TopicKeys implements KeyIndex.Keys {
   /** The length of the prefix that all topics of the history share. */
   private final int shared;
 
+  /** Whether all topics of the history have the same last component. */
+  private final boolean sharesSuffix;
+
   TopicKeys(TopicPattern history) {
     this.hasOneTopic = history.match() == MatchPolicy.EXACT;
     this.shared = literalPrefix(history).length();
+    this.sharesSuffix = hasLiteralSuffix(history);
   }
 
   /** Returns whether a reader can be narrower than the history. */
@@ -52,9 +60,17 @@ final class TopicKeys implements KeyIndex.Keys {
       return false;
     }
     String topic = entry.event().topic().text();
-    keys.accept(hash(topic, topic.length()));
+    keys.accept(hash(topic, 0, topic.length()));
     prefixes(topic, keys);
+    if (!sharesSuffix) {
+      keys.accept(suffix(topic));
+    }
     return true;
+  }
+
+  @Override
+  public int version() {
+    return WITH_SUFFIX;
   }
 
   /**
@@ -66,23 +82,26 @@ final class TopicKeys implements KeyIndex.Keys {
   List<Numbered> search(
       LocalLog log, @Nullable TopicPattern topics, long from, long to, int most, long bytes)
       throws IOException {
-    OptionalInt key = topics == null ? OptionalInt.empty() : of(topics);
-    return key.isEmpty()
-        ? List.of()
-        : log.search(key.getAsInt(), from, to, Math.min(most, EVENTS_MAX), bytes);
+    Key key = topics == null ? null : of(topics);
+    return key == null ? List.of() : log.search(key, from, to, Math.min(most, EVENTS_MAX), bytes);
   }
 
-  /** Returns the narrowest key that all events of a subscription have, if there is one. */
-  private OptionalInt of(TopicPattern subscription) {
+  /** Returns a key that all events of a subscription have; null if there is no narrowing one. */
+  private @Nullable Key of(TopicPattern subscription) {
     if (hasOneTopic) {
-      return OptionalInt.empty();
+      return null;
     }
     String text = literalPrefix(subscription);
     if (subscription.match() == MatchPolicy.EXACT) {
-      return OptionalInt.of(hash(text, text.length()));
+      return new Key(hash(text, 0, text.length()), 0);
     }
     int length = prefixes(text, _ -> {});
-    return length > shared ? OptionalInt.of(hash(text, length)) : OptionalInt.empty();
+    if (length > shared) {
+      return new Key(hash(text, 0, length), 0);
+    }
+    return hasLiteralSuffix(subscription) && !sharesSuffix
+        ? new Key(suffix(subscription.uri().text()), WITH_SUFFIX)
+        : null;
   }
 
   /** Passes on the keys of the indexed prefixes, and returns the length of the longest. */
@@ -90,9 +109,26 @@ final class TopicKeys implements KeyIndex.Keys {
     int length = shared;
     for (int i = 0; i < PREFIXES && text.indexOf('.', length) >= 0; i++) {
       length = text.indexOf('.', length) + 1;
-      keys.accept(hash(text, length));
+      keys.accept(hash(text, 0, length));
     }
     return length;
+  }
+
+  /** Returns the key of the last component, with its dot. */
+  private static int suffix(String text) {
+    return hash(text, Math.max(0, text.lastIndexOf('.')), text.length());
+  }
+
+  /** Returns whether all topics that match a pattern have its last component. */
+  private static boolean hasLiteralSuffix(TopicPattern pattern) {
+    String text = pattern.uri().text();
+    String last = text.substring(text.lastIndexOf('.') + 1);
+    return switch (pattern.match()) {
+      case EXACT -> true;
+      case PREFIX -> false;
+      case WILDCARD -> !last.isEmpty();
+      case FILTER -> !TopicFilters.isWildcard(last);
+    };
   }
 
   /** Returns what all topics that match a pattern start with. */
@@ -101,9 +137,9 @@ final class TopicKeys implements KeyIndex.Keys {
   }
 
   /** FNV-1a. Index files contain these values, so the function must not change. */
-  private static int hash(String text, int length) {
+  private static int hash(String text, int from, int to) {
     int hash = FNV_BASIS;
-    for (int i = 0; i < length; i++) {
+    for (int i = from; i < to; i++) {
       hash = (hash ^ text.charAt(i)) * FNV_PRIME;
     }
     return hash;

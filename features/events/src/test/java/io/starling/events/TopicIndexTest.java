@@ -18,12 +18,14 @@ import io.starling.store.disk.DiskFile;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedFolder;
 import io.starling.testing.FullTier;
+import io.starling.testing.Seeds;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,6 +33,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,13 +72,16 @@ class TopicIndexTest {
   }
 
   private static final Topics DEVICE = new Topics(MatchPolicy.EXACT, "com.dev.7.temp");
+  private static final Topics ALARMS = new Topics(MatchPolicy.WILDCARD, "com.dev..alarm");
   private static final List<Topics> NARROW =
       List.of(
           DEVICE,
           new Topics(MatchPolicy.EXACT, "com.dev.unknown"),
           new Topics(MatchPolicy.PREFIX, "com.dev.7."),
           new Topics(MatchPolicy.PREFIX, "com.dev.7.te"),
-          new Topics(MatchPolicy.WILDCARD, "com.dev.7."));
+          new Topics(MatchPolicy.WILDCARD, "com.dev.7."),
+          ALARMS,
+          new Topics(MatchPolicy.FILTER, "com.dev.+.alarm"));
 
   private final Random random = new Random(1);
   private final SimulatedFolder folder = new SimulatedFolder(new Random(2));
@@ -114,9 +123,35 @@ class TopicIndexTest {
     for (Topics topics :
         List.of(
             new Topics(MatchPolicy.PREFIX, "com.dev.7"),
-            new Topics(MatchPolicy.WILDCARD, "com.dev..temp"))) {
+            new Topics(MatchPolicy.WILDCARD, "com.dev.."))) {
       assertThat(follow(topics)).isEqualTo(expected(topics));
     }
+  }
+
+  @Test
+  void anyPatternFindsWhatAScanFinds() throws IOException {
+    List<String> names = List.of("a", "b", "ab", "+", "7", "alarm");
+    publish(1_500, () -> path(names, random));
+    Seeds.run(
+        100,
+        seeded -> {
+          MatchPolicy match = MatchPolicy.values()[seeded.nextInt(MatchPolicy.values().length)];
+          String free = match == MatchPolicy.WILDCARD ? "" : "+";
+          String rest = match == MatchPolicy.FILTER && seeded.nextInt(4) == 0 ? ".#" : "";
+          Topics topics =
+              new Topics(match, path(List.of("a", "b", "alarm", free, free), seeded) + rest);
+
+          assertThat(follow(topics)).as("%s", topics).isEqualTo(expected(topics));
+          assertThat(search(topics, false)).as("%s", topics).isEqualTo(expected(topics));
+          assertThat(search(topics, true)).as("%s", topics).isEqualTo(expected(topics).reversed());
+        });
+  }
+
+  private static String path(List<String> components, RandomGenerator random) {
+    return random
+        .ints(random.nextInt(1, 5), 0, components.size())
+        .mapToObj(components::get)
+        .collect(Collectors.joining(".", "com.dev.", ""));
   }
 
   @Test
@@ -128,6 +163,29 @@ class TopicIndexTest {
         open();
       }
       assertThat(follow(DEVICE)).isEqualTo(expected(DEVICE));
+    }
+  }
+
+  /** A node wrote the sample before events had a key for their last component. */
+  @Test
+  void aStoredIndexOfAnEarlierVersionHidesNoEvent() throws IOException {
+    log.close();
+    SimulatedFolder stored = new SimulatedFolder(new Random(3));
+    try (Stream<Path> files = Files.list(Path.of("src/test/resources/topic-index-0"))) {
+      for (Path file : files.toList()) {
+        try (DiskFile copy = stored.open().create(file.getFileName().toString())) {
+          copy.write(0, ByteBuffer.wrap(Files.readAllBytes(file)));
+        }
+      }
+    }
+    log = new LoneLog(work, stored, HISTORY);
+    published.clear();
+    log.own().page(1).forEach(entry -> published.add(EventReader.ofThread().read(entry).event()));
+    assertThat(expected(ALARMS)).hasSize(6);
+
+    for (Topics topics : NARROW) {
+      assertThat(search(topics, false)).as("%s", topics).isEqualTo(expected(topics));
+      assertThat(given).isLessThan(published.size() / 10);
     }
   }
 
@@ -182,10 +240,20 @@ class TopicIndexTest {
   }
 
   private void publish(int events) throws IOException {
+    publish(
+        events,
+        () -> {
+          int kind = random.nextInt(100);
+          return "com.dev."
+              + random.nextInt(50)
+              + (kind == 0 ? ".alarm" : kind < 50 ? ".temp" : ".load");
+        });
+  }
+
+  private void publish(int events, Supplier<String> topics) throws IOException {
     for (int i = 0; i < events; i++) {
       long id = published.size() + 1;
-      Uri topic =
-          Uri.of("com.dev." + random.nextInt(50) + (random.nextBoolean() ? ".temp" : ".load"));
+      Uri topic = Uri.of(topics.get());
       KeptEvent event =
           new KeptEvent(
               id,

@@ -44,6 +44,15 @@ final class FrameReader {
     return bufferAt + at;
   }
 
+  /** Continues at another frame, and keeps the buffer if the frame starts in it. */
+  void seek(long position) {
+    if (position < bufferAt || position > bufferAt + buffer.limit()) {
+      bufferAt = position;
+      buffer.limit(0);
+    }
+    at = (int) (position - bufferAt);
+  }
+
   long size() {
     return size;
   }

@@ -3,6 +3,7 @@ package io.starling.store.log;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.DiskFile;
+import io.starling.store.log.KeyIndex.Key;
 import io.starling.store.log.SegmentIndex.Summary;
 import io.starling.store.log.SegmentKeys.Hit;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link SegmentKeys} of a full segment, in the file {@code keys-NUMBER}. The file is never
@@ -24,6 +26,7 @@ import java.util.stream.IntStream;
  * 36  u32  number of rows
  * 40  u32  CRC-32C of the above
  * 44       a {@link RowTable}
+ *     u32  {@linkplain KeyIndex.Keys#version version of the keys}; 0 if the file ends before it
  * </pre>
  */
 final class KeyFile {
@@ -44,13 +47,14 @@ final class KeyFile {
     return Names.numberOf(PREFIX, name);
   }
 
-  static void write(Disk disk, Summary segment, SegmentKeys keys) throws IOException {
-    ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(HEADER + RowTable.bytes(keys.rowCount())));
+  static void write(Disk disk, Summary segment, SegmentKeys keys, int version) throws IOException {
+    ByteBuffer out =
+        ByteBuffer.allocate(Math.toIntExact(versionAt(keys.rowCount()) + Integer.BYTES));
     keys.writeTo(new RowTable.Writer(out.put(header(segment, keys.rowCount()))));
     String name = name(segment.base());
     disk.delete(name + Names.UNFINISHED);
     try (DiskFile file = disk.create(name + Names.UNFINISHED)) {
-      file.write(0, out.flip());
+      file.write(0, out.putInt(version).flip());
     }
     disk.rename(name + Names.UNFINISHED, name);
   }
@@ -62,25 +66,38 @@ final class KeyFile {
     return out.putInt(RowTable.checksum(out, 0, out.position())).flip();
   }
 
+  private static long versionAt(int rows) {
+    return HEADER + RowTable.bytes(rows);
+  }
+
+  private static int version(DiskFile file, RowTable table) throws IOException {
+    ByteBuffer version = ByteBuffer.allocate(Integer.BYTES);
+    file.read(versionAt(table.size()), version);
+    return version.hasRemaining() ? 0 : version.getInt(0);
+  }
+
   /**
-   * Like {@link SegmentKeys#find}.
+   * Like {@link SegmentKeys#find}. Returns null if the file is older than the key.
    *
    * @throws java.nio.file.NoSuchFileException if there is no file
    * @throws DamagedException if it is damaged, or was written for other entries
    */
-  static List<Hit> find(Disk disk, Summary segment, int key, int from, int step, int most)
+  static @Nullable List<Hit> find(Disk disk, Summary segment, Key key, int from, int step, int most)
       throws IOException {
     try (DiskFile file = disk.open(name(segment.base()))) {
       RowTable table = table(disk, file, segment);
+      if (key.since() > 0 && key.since() > version(file, table)) {
+        return null;
+      }
       List<Hit> hits = new ArrayList<>();
       int row =
           step > 0
-              ? table.search(SegmentKeys.row(key, from))
-              : table.search(SegmentKeys.row(key, from + 1)) - 1;
+              ? table.search(SegmentKeys.row(key.hash(), from))
+              : table.search(SegmentKeys.row(key.hash(), from + 1)) - 1;
       while (row >= 0
           && row < table.size()
           && hits.size() < most
-          && SegmentKeys.keyOf(table.key(row)) == key) {
+          && SegmentKeys.keyOf(table.key(row)) == key.hash()) {
         hits.add(new Hit((int) table.key(row), table.value(row)));
         row += step;
       }
@@ -101,7 +118,7 @@ final class KeyFile {
         }
         previous = key;
       }
-      return new KeyFilter(keys.build().toArray());
+      return new KeyFilter(keys.build().toArray(), version(file, table));
     }
   }
 

@@ -14,8 +14,10 @@ final class KeyFilter {
   private static final long OVERHEAD_BYTES = 128;
 
   private final BitSet bits;
+  private final int version;
 
-  KeyFilter(int[] distinctKeys) {
+  KeyFilter(int[] distinctKeys, int version) {
+    this.version = version;
     bits = new BitSet(Math.clamp((long) BITS_PER_KEY * distinctKeys.length, 1, BITS_MAX));
     for (int key : distinctKeys) {
       for (int probe = 0; probe < PROBES; probe++) {
@@ -29,8 +31,9 @@ final class KeyFilter {
   }
 
   /** Returns true only if no entry has the key. */
-  boolean lacks(int key) {
-    return IntStream.range(0, PROBES).anyMatch(probe -> !bits.get(bit(key, probe)));
+  boolean lacks(KeyIndex.Key key) {
+    return key.since() <= version
+        && IntStream.range(0, PROBES).anyMatch(probe -> !bits.get(bit(key.hash(), probe)));
   }
 
   /** Each probe takes another 16 bits of a multiplicative hash. */

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * they are first needed, and the keys of the open segment are in memory. A search stops at damage
  * and at entries whose keys are unknown; a {@link JournalReader} has to take over there.
  *
+ * <p>A file with an earlier {@linkplain Keys#version version} of the keys stays in use, until a
+ * search needs a key that it lacks.
+ *
  * <p>Threads: safe for all; waits for the disk.
  */
 public final class KeyIndex {
@@ -36,12 +39,27 @@ public final class KeyIndex {
 
   private static final int READ_BYTES = 1 << 10;
 
-  /** Computes the keys of entries. It must give the same keys whenever the journal is opened. */
+  /** Hits that are at most this far apart on average share their reads. */
+  private static final int DENSE_BYTES = 4 << 10;
+
+  /**
+   * What a search looks for.
+   *
+   * @param since the first {@linkplain Keys#version version} that has this kind of key
+   */
+  public record Key(int hash, int since) {}
+
+  /** Computes the keys of entries. Each version must give all keys of the earlier ones. */
   @FunctionalInterface
   public interface Keys {
 
     /** Passes on the keys of an entry; returns false if they are unknown. */
     boolean of(JournalEntry entry, IntConsumer keys);
+
+    /** Returns a number that increases whenever entries get a further kind of key. */
+    default int version() {
+      return 0;
+    }
   }
 
   /** Pays for a part of the index. Without memory, searches read more from the disk. */
@@ -92,7 +110,7 @@ public final class KeyIndex {
    * @return all entries with the key up to where the search stopped, and the last entry searched,
    *     whatever its keys; none if the index cannot be used at {@code from}
    */
-  public List<Numbered> find(int key, long from, long to, int most, long bytes) throws IOException {
+  public List<Numbered> find(Key key, long from, long to, int most, long bytes) throws IOException {
     return new Search(key, from, to, most, bytes).run();
   }
 
@@ -114,7 +132,7 @@ public final class KeyIndex {
 
   private void addFilter(Summary segment) throws IOException {
     builtUpTo = segment.end();
-    build(segment, 0, 0, 1, 0);
+    build(segment, new Key(0, 0), 0, 1, 0);
     try {
       filters.put(segment.base(), KeyFile.filter(disk, segment));
     } catch (NoSuchFileException | DamagedException _) {
@@ -129,7 +147,7 @@ public final class KeyIndex {
 
   private final class Search {
 
-    private final int key;
+    private final Key key;
     private final long from;
     private final long to;
     private final int step;
@@ -141,7 +159,7 @@ public final class KeyIndex {
     /** The number after the last entry that was searched. */
     private long next;
 
-    Search(int key, long from, long to, int most, long bytes) {
+    Search(Key key, long from, long to, int most, long bytes) {
       this.key = key;
       this.from = from;
       this.to = to;
@@ -198,12 +216,14 @@ public final class KeyIndex {
         return true;
       }
       try (DiskFile file = disk.open(new Segment(segment.base()).name())) {
+        FrameReader frames = new FrameReader(file, hits.getFirst().position(), readBytes(hits));
         for (Hit hit : hits) {
           long number = segment.base() + hit.ordinal();
           if ((number - to) * step > 0) {
             break;
           }
-          Frame frame = new FrameReader(file, hit.position(), READ_BYTES).next(number);
+          frames.seek(hit.position());
+          Frame frame = frames.next(number);
           JournalEntry entry = frame == null ? null : journal.entry(frame);
           if (entry == null) {
             next = number;
@@ -220,6 +240,13 @@ public final class KeyIndex {
       return true;
     }
 
+    private static int readBytes(List<Hit> hits) {
+      int span = hits.getLast().position() - hits.getFirst().position();
+      return span / hits.size() > DENSE_BYTES
+          ? READ_BYTES
+          : Math.clamp(span, READ_BYTES, Journal.READ_BYTES);
+    }
+
     private void addLastSearched() throws IOException {
       long last = next - step;
       if (next != from && (found.isEmpty() || found.getLast().number != last)) {
@@ -231,7 +258,7 @@ public final class KeyIndex {
   }
 
   private synchronized @Nullable List<Hit> fromMemory(
-      Summary segment, int key, int from, int step, int most) throws IOException {
+      Summary segment, Key key, int from, int step, int most) throws IOException {
     if (open.base() != segment.base()) {
       open = new SegmentKeys(segment.base());
       openBytes = 0;
@@ -240,7 +267,7 @@ public final class KeyIndex {
       return null;
     }
     try {
-      return extend(open, segment) ? open.find(key, from, step, most) : null;
+      return extend(open, segment) ? open.find(key.hash(), from, step, most) : null;
     } finally {
       openBytes = open.bytes();
       if (!openMemory.tryResize(openBytes)) {
@@ -250,7 +277,7 @@ public final class KeyIndex {
     }
   }
 
-  private @Nullable List<Hit> fromFile(Summary segment, int key, int from, int step, int most)
+  private @Nullable List<Hit> fromFile(Summary segment, Key key, int from, int step, int most)
       throws IOException {
     try {
       return KeyFile.find(disk, segment, key, from, step, most);
@@ -259,7 +286,7 @@ public final class KeyIndex {
     }
   }
 
-  private @Nullable List<Hit> build(Summary segment, int key, int from, int step, int most)
+  private @Nullable List<Hit> build(Summary segment, Key key, int from, int step, int most)
       throws IOException {
     synchronized (building) {
       List<Hit> builtByOthers = fromFile(segment, key, from, step, most);
@@ -268,7 +295,7 @@ public final class KeyIndex {
         return builtByOthers;
       }
       try {
-        KeyFile.write(disk, segment, built);
+        KeyFile.write(disk, segment, built, keys.version());
         if (journal.first() > segment.base()) { // It was trimmed in the meantime.
           disk.delete(KeyFile.name(segment.base()));
         }
@@ -277,7 +304,7 @@ public final class KeyIndex {
             .addKeyValue("error", full)
             .log("an index cannot be written; the next search tries again");
       }
-      return built.find(key, from, step, most);
+      return built.find(key.hash(), from, step, most);
     }
   }
 

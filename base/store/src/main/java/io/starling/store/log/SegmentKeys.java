@@ -102,12 +102,11 @@ final class SegmentKeys {
     return rowCount;
   }
 
-  /** Writes the rows in order, each with the position of its entry. */
+  /** Sorts the rows of a full segment, and writes each with the position of its entry. */
   void writeTo(RowTable.Writer table) {
-    long[] sorted = Arrays.copyOf(rows, rowCount);
-    Arrays.sort(sorted);
-    for (long row : sorted) {
-      table.add(row, positions[(int) row]);
+    Arrays.sort(rows, 0, rowCount);
+    for (int i = 0; i < rowCount; i++) {
+      table.add(rows[i], positions[(int) rows[i]]);
     }
     table.end();
   }
