@@ -2,13 +2,14 @@ package io.starling.wamp.serializer;
 
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Payload;
+import java.util.Arrays;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a small encoded payload token by token, and creates only the values that are asked for. It
- * is a shortcut for code that can fall back on a {@link PayloadView}, and throws the same
- * exceptions.
+ * Reads an encoded payload token by token, and creates only the values that are asked for. It is a
+ * shortcut for code that can fall back on a {@link PayloadView}, and throws the same exceptions.
  *
  * <p>Threads: belongs to the reader's thread, during one test.
  */
@@ -22,66 +23,81 @@ public final class PayloadCursor {
     OTHER
   }
 
+  private final EncodedPayload payload;
   private final TokenReader in;
   private ValueKind kind = ValueKind.NULL;
 
-  private PayloadCursor(TokenReader in) {
+  private int start;
+
+  /** For views, which must not move {@link #in}. */
+  private @Nullable PayloadReader viewReaders;
+
+  private PayloadCursor(EncodedPayload payload, TokenReader in) {
+    this.payload = payload;
     this.in = in;
   }
 
-  /**
-   * Returns whether a payload is small, is a single positional argument, and passes a test.
-   *
-   * @param test reads the whole argument, unless it fails
-   */
-  public static boolean testSoleArgument(
+  /** Returns whether a payload is encoded, and passes a test. */
+  public static boolean test(
       PayloadReader readers, Payload payload, Predicate<PayloadCursor> test) {
-    return payload instanceof EncodedPayload encoded
-        && encoded.kwargsLength() == 0
-        && encoded.argsLength() > 0
-        && encoded.argsLength() <= PayloadView.SMALL
-        && testPart(
-            readers,
-            encoded,
-            cursor ->
-                cursor.next() == Token.LIST
-                    && cursor.more()
-                    && test.test(cursor)
-                    && !cursor.more());
-  }
-
-  /**
-   * Returns whether a payload is small, has only keyword arguments, and their dict passes a test.
-   */
-  public static boolean testKeywords(
-      PayloadReader readers, Payload payload, Predicate<PayloadCursor> test) {
-    return payload instanceof EncodedPayload encoded
-        && encoded.argsLength() == 0
-        && encoded.kwargsLength() <= PayloadView.SMALL
-        && readers.hasPairs(encoded)
-        && testPart(readers, encoded, test);
-  }
-
-  /** Tests a payload that has either positional or keyword arguments. */
-  private static boolean testPart(
-      PayloadReader readers, EncodedPayload payload, Predicate<PayloadCursor> test) {
-    TokenReader in = readers.reader(payload.format());
-    int index = payload.argsLength() > 0 ? payload.argsIndex() : payload.kwargsIndex();
-    in.begin(payload.buffer(), index, payload.argsLength() + payload.kwargsLength());
+    if (!(payload instanceof EncodedPayload encoded)) {
+      return false;
+    }
+    TokenReader in = readers.reader(encoded.format());
     try {
-      return test.test(new PayloadCursor(in));
+      return test.test(new PayloadCursor(encoded, in));
     } finally {
       in.end();
     }
   }
 
+  /**
+   * Moves before the first positional argument, and returns whether there is one. {@link #more}
+   * finds the others.
+   */
+  public boolean toArguments() {
+    return enter(payload.argsIndex(), payload.argsLength());
+  }
+
+  /** Moves before the dict of keyword arguments, and returns whether there are any. */
+  public boolean toKeywords() {
+    boolean hasPairs = enter(payload.kwargsIndex(), payload.kwargsLength());
+    in.reset(in.at - in.position(), 0);
+    return hasPairs;
+  }
+
+  private boolean enter(int index, int length) {
+    if (length == 0) {
+      return false;
+    }
+    in.end();
+    in.begin(payload.buffer(), index, length);
+    in.next();
+    return in.more();
+  }
+
   /** Reads a scalar, or enters a list or dict. */
   public Token next() {
+    start = in.index();
     kind = in.next();
     if (kind == ValueKind.STRING && !in.isBinaryText()) {
       return Token.TEXT;
     }
     return kind == ValueKind.LIST ? Token.LIST : kind == ValueKind.DICT ? Token.DICT : Token.OTHER;
+  }
+
+  /** Returns where the last token starts. */
+  public int start() {
+    return start;
+  }
+
+  /**
+   * Returns the memory that a {@link PayloadView} charges for the list or dict that was just left.
+   *
+   * @param keyBytes the length of all keys; -1 for a list
+   */
+  public long viewSize(int containerStart, int entries, long keyBytes) {
+    return PayloadView.size(in.index() - containerStart, entries, keyBytes);
   }
 
   /** Returns whether the current list or dict has another entry. If it has none, leaves it. */
@@ -99,21 +115,29 @@ public final class PayloadCursor {
     return in.string();
   }
 
-  /** Returns whether the key that was just read equals an ASCII name. */
-  public boolean keyEquals(String name) {
-    if (name.length() != in.textLength) {
-      return false;
-    }
-    for (int i = 0; i < in.textLength; i++) {
-      if (in.text[in.textStart + i] != name.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
+  /** Returns the length in UTF-8 of the key that was just read. */
+  public int keyBytes() {
+    return in.textLength;
   }
 
-  /** Creates the value of the last token. For a list or dict, it reads all entries. */
-  public @Nullable Object value() {
-    return ValueReader.UNAMBIGUOUS.valueOf(kind, in, size -> {});
+  /** Returns whether the key that was just read has these bytes in UTF-8. */
+  public boolean keyEquals(byte[] name) {
+    return Arrays.equals(in.text, in.textStart, in.textStart + in.textLength, name, 0, name.length);
+  }
+
+  /**
+   * Returns the value of the last token as a {@link PayloadView} with these consumers shows it, and
+   * moves past a list or dict.
+   */
+  public @Nullable Object value(LongConsumer memory, LongConsumer work) {
+    if ((kind != ValueKind.LIST && kind != ValueKind.DICT) || payload.size() <= PayloadView.SMALL) {
+      return ValueReader.UNAMBIGUOUS.valueOf(kind, in, size -> {});
+    }
+    in.reset(in.at - (in.index() - start), in.depth - 1);
+    in.skip();
+    if (viewReaders == null) {
+      viewReaders = new PayloadReader(in.nestingMax);
+    }
+    return new PayloadView(viewReaders, memory, work).view(payload, start, in.index() - start);
   }
 }

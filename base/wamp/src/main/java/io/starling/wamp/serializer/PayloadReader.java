@@ -213,7 +213,7 @@ public final class PayloadReader {
     }
   }
 
-  boolean hasPairs(EncodedPayload payload) {
+  private boolean hasPairs(EncodedPayload payload) {
     if (payload.kwargsLength() == 0) {
       return false;
     }

@@ -106,7 +106,17 @@ public final class PayloadView {
         });
   }
 
-  private @Nullable Object view(EncodedPayload payload, int index, int length) {
+  /** See {@link PayloadCursor#viewSize}. */
+  static long size(int length, int entries, long keyBytes) {
+    if (length <= SMALL) {
+      return 0;
+    }
+    long keys = keyBytes < 0 ? 0 : entries * ValueReader.pair("") + keyBytes;
+    return LARGE_VALUE_SIZE + (entries / Items.PAGE + 1L) * Items.PAGE * Integer.BYTES + keys;
+  }
+
+  /** Returns the value that is in a part of the buffer. */
+  @Nullable Object view(EncodedPayload payload, int index, int length) {
     work.accept(length);
     TokenReader in = readers.reader(payload.format());
     in.begin(payload.buffer(), index, length);

@@ -12,10 +12,13 @@ import io.starling.router.port.Validator.Part;
 import io.starling.router.port.Validator.Verdict;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.serializer.PayloadCursor;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.PayloadView;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 record PayloadCheck(Subject subject, Mode mode, PayloadSchema schema, Resources resources)
     implements Validator.Check {
 
-  /** Enough for a typical message of 10 kB. */
+  /** Enough for a typical message of 40 kB. */
   private static final long LOOP_BUDGET = 64 << 10;
 
   /**
@@ -82,7 +85,7 @@ record PayloadCheck(Subject subject, Mode mode, PayloadSchema schema, Resources 
   public @Nullable Verdict validate(Input input, Consumer<Verdict> later) {
     try {
       if (input.payload().size() < LOOP_BUDGET && schema.isPrepared()) {
-        return verdict(input, isConfirmed(input) ? null : violation(input, loopBudget()));
+        return verdict(input, violationOnLoop(input));
       }
     } catch (Exhausted _) {
       // A worker starts again, with the full budget.
@@ -95,20 +98,24 @@ record PayloadCheck(Subject subject, Mode mode, PayloadSchema schema, Resources 
     return null;
   }
 
-  private static CheckBudget loopBudget() {
-    return new CheckBudget(LOOP_BUDGET, Exhausted::new);
+  /** The rule gets only the work that the shortcut has left. */
+  private @Nullable Violation violationOnLoop(Input input) {
+    CheckBudget first = new CheckBudget(LOOP_BUDGET, Exhausted::new);
+    return isConfirmed(input, first)
+        ? null
+        : violation(input, new CheckBudget(LOOP_BUDGET, first.workLeft(), Exhausted::new));
   }
 
-  private boolean isConfirmed(Input input) {
+  private boolean isConfirmed(Input input, CheckBudget budget) {
+    if (input.isOpaque()) {
+      return false;
+    }
+    Predicate<PayloadCursor> test =
+        cursor -> schema.shortcut().confirms(input.uri().text(), cursor);
     try {
-      return !input.isOpaque()
-          && loopBudget()
-              .run(
-                  () ->
-                      schema
-                          .shortcut()
-                          .confirms(input.uri().text(), READERS.get(), input.payload()));
-    } catch (PayloadView.RepeatedKey | ProtocolViolation _) {
+      budget.spend(input.payload().size());
+      return budget.run(() -> PayloadCursor.test(READERS.get(), input.payload(), test));
+    } catch (PayloadView.RepeatedKey | ProtocolViolation | Exhausted _) {
       return false;
     }
   }
@@ -120,10 +127,8 @@ record PayloadCheck(Subject subject, Mode mode, PayloadSchema schema, Resources 
 
   @Override
   public Verdict validateNow(Input input) {
-    return verdict(
-        input,
-        boundedViolation(
-            input, TESTAMENT_BUDGET, new CheckBudget(TESTAMENT_BUDGET, Exhausted::new)));
+    CheckBudget budget = new CheckBudget(TESTAMENT_BUDGET, Exhausted::new);
+    return verdict(input, bounded(TESTAMENT_BUDGET, () -> violation(input, budget)));
   }
 
   private void validateOnWorker(Input borrowed, Consumer<Verdict> then) {
@@ -151,20 +156,27 @@ record PayloadCheck(Subject subject, Mode mode, PayloadSchema schema, Resources 
     String failure = "the validation failed; see the node's log";
     Verdict verdict = new Verdict(WampUris.INTERNAL_ERROR, failure, failure);
     try (memory) {
-      long work = resources.budget + WORK_PER_BYTE * input.payload().size();
-      CheckBudget budget = new CheckBudget(resources.budget, work, Exhausted::new);
-      verdict = verdict(input, boundedViolation(input, 4 * resources.budget, budget));
+      verdict = verdict(input, bounded(4 * resources.budget, () -> violationOnWorker(input)));
     } finally {
       then.accept(verdict); // The sender's session waits for it.
     }
   }
 
-  private @Nullable Violation boundedViolation(
-      Input input, long toCompile, CheckBudget toValidate) {
+  private @Nullable Violation violationOnWorker(Input input) {
+    return isConfirmed(input, workerBudget(input)) ? null : violation(input, workerBudget(input));
+  }
+
+  private CheckBudget workerBudget(Input input) {
+    long work = resources.budget + WORK_PER_BYTE * input.payload().size();
+    return new CheckBudget(resources.budget, work, Exhausted::new);
+  }
+
+  /** Compiles the schemas, and then validates. */
+  private @Nullable Violation bounded(long toCompile, Supplier<@Nullable Violation> validation) {
     try {
       new CheckBudget(toCompile, Exhausted::new)
           .run(() -> schema.schemas().stream().map(WampSchema::prepare).toList());
-      return violation(input, toValidate);
+      return validation.get();
     } catch (Exhausted _) {
       return TOO_LARGE;
     }

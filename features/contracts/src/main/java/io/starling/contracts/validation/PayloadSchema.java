@@ -6,9 +6,7 @@ import io.starling.contracts.model.Topic;
 import io.starling.kit.description.Description;
 import io.starling.kit.schema.Violation;
 import io.starling.kit.schema.WampSchema;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.serializer.PayloadCursor;
-import io.starling.wamp.serializer.PayloadReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,19 +31,20 @@ public record PayloadSchema(List<WampSchema> schemas, Rule rule, Shortcut shortc
   @FunctionalInterface
   public interface Shortcut {
     /** Returns false if the rule must decide. */
-    boolean confirms(String uri, PayloadReader readers, Payload payload);
+    boolean confirms(String uri, PayloadCursor cursor);
   }
 
   /** Returns the schema for the arguments of a call. */
   public static PayloadSchema ofArguments(Contract contract, Procedure procedure, Object written) {
     WampSchema schema = contract.shared().validator(written);
+    List<String> positions = procedure.positions();
     return new PayloadSchema(
         List.of(schema),
         (_, args, kwargs) -> {
           Violation misfit = procedure.misfit(args, kwargs);
           return misfit == null ? schema.violation(procedure.named(args, kwargs)) : misfit;
         },
-        forKeywords(schema));
+        (_, cursor) -> schema.confirmsArguments(cursor, positions));
   }
 
   /** Returns the schema for a final or progressive result. */
@@ -54,20 +53,19 @@ public record PayloadSchema(List<WampSchema> schemas, Rule rule, Shortcut shortc
     return new PayloadSchema(
         List.of(schema),
         (_, args, kwargs) -> schema.violation(Description.value(args, kwargs)),
-        (_, readers, payload) ->
-            PayloadCursor.testSoleArgument(readers, payload, schema::confirms)
-                || PayloadCursor.testKeywords(readers, payload, schema::confirms));
+        (_, cursor) ->
+            cursor.toArguments()
+                ? schema.confirms(cursor) && !cursor.more() && !cursor.toKeywords()
+                : cursor.toKeywords() && schema.confirms(cursor));
   }
 
   /** Returns the schema for an error's keyword arguments. */
   static PayloadSchema ofDetails(Contract contract, Object written) {
     WampSchema schema = contract.shared().validator(written);
     return new PayloadSchema(
-        List.of(schema), (_, _, kwargs) -> schema.violation(kwargs), forKeywords(schema));
-  }
-
-  private static Shortcut forKeywords(WampSchema schema) {
-    return (_, readers, payload) -> PayloadCursor.testKeywords(readers, payload, schema::confirms);
+        List.of(schema),
+        (_, _, kwargs) -> schema.violation(kwargs),
+        (_, cursor) -> schema.confirmsArguments(cursor, List.of()));
   }
 
   /** Returns the schema for an event's URI parameters and value. */
@@ -100,8 +98,7 @@ public record PayloadSchema(List<WampSchema> schemas, Rule rule, Shortcut shortc
           Violation wrong = inUri.apply(uri);
           return wrong == null ? payload.rule.violation(uri, args, kwargs) : wrong;
         },
-        (uri, readers, encoded) ->
-            inUri.apply(uri) == null && payload.shortcut.confirms(uri, readers, encoded));
+        (uri, cursor) -> inUri.apply(uri) == null && payload.shortcut.confirms(uri, cursor));
   }
 
   boolean isPrepared() {

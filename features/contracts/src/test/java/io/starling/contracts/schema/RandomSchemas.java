@@ -2,6 +2,7 @@ package io.starling.contracts.schema;
 
 import io.starling.kit.schema.Subschemas;
 import io.starling.wamp.message.Untyped;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +14,13 @@ import java.util.random.RandomGenerator;
  *
  * @param hasHardKeywords whether to use keywords for which values are found only by trial
  */
-record RandomSchemas(RandomGenerator random, boolean hasHardKeywords) {
+public record RandomSchemas(RandomGenerator random, boolean hasHardKeywords) {
 
   private static final List<String> NAMES = List.of("a", "b", "c");
   private static final List<Object> CONSTANTS = List.of("a", "b", 1L, Map.of("a", 1L), List.of(1L));
 
   /** Returns a contract's types: a recursive one, and the one that is used. */
-  Map<String, Object> types() {
+  public Map<String, Object> types() {
     return Map.of(
         "Tree",
         Map.of(
@@ -27,6 +28,19 @@ record RandomSchemas(RandomGenerator random, boolean hasHardKeywords) {
             new TreeMap<>(Map.of("a", schema(1), "b", Map.of("$ref", "#/types/Tree")))),
         "Value",
         schema(3));
+  }
+
+  /** Returns values that probably match a schema. */
+  public static List<Object> candidates(Object schema, RandomGenerator random) {
+    List<Object> values = new ArrayList<>();
+    for (int i = 0; i < 25; i++) {
+      try {
+        values.add(SampleValues.candidate(schema, random));
+      } catch (SampleValues.DeadEnd _) {
+        // Random schemas can contradict themselves.
+      }
+    }
+    return values;
   }
 
   Object schema(int depth) {

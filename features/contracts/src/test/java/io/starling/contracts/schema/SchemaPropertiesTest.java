@@ -1,5 +1,6 @@
 package io.starling.contracts.schema;
 
+import static io.starling.contracts.schema.RandomSchemas.candidates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.harrel.jsonschema.Validator;
@@ -20,7 +21,6 @@ import io.starling.wamp.serializer.PayloadCursor;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.ValueCodec;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,18 +116,6 @@ class SchemaPropertiesTest {
     return contract(types, "topics", Map.of()).shared().standalone(VALUE);
   }
 
-  private static List<Object> candidates(Object schema, RandomGenerator random) {
-    List<Object> values = new ArrayList<>();
-    for (int i = 0; i < 25; i++) {
-      try {
-        values.add(SampleValues.candidate(schema, random));
-      } catch (SampleValues.DeadEnd _) {
-        // Random schemas can contradict themselves.
-      }
-    }
-    return values;
-  }
-
   private static Violation violation(WampSchema schema, Object value) {
     return CheckBudget.forSchemas().run(() -> schema.violation(value));
   }
@@ -146,7 +134,6 @@ class SchemaPropertiesTest {
           types.computeIfPresent("Value", (_, it) -> schemas.changed(it));
           WampSchema schema = WampSchema.of(schemaOf(types));
           ValueCodec codec = new ValueCodec(SerializerFormat.values()[random.nextInt(3)]);
-          values.removeIf(value -> codec.write(value).length > 8000);
           for (Object value : values) {
             byte[] encoded = codec.write(value);
             Payload payload = codec.argument(encoded);
@@ -156,7 +143,10 @@ class SchemaPropertiesTest {
                     CheckBudget.forSchemas()
                         .<Boolean>run(
                             () ->
-                                PayloadCursor.testSoleArgument(readers, payload, schema::confirms)))
+                                PayloadCursor.test(
+                                    readers,
+                                    payload,
+                                    cursor -> cursor.toArguments() && schema.confirms(cursor))))
                 .as("%s for %s", value, types)
                 .isEqualTo(isValid);
           }

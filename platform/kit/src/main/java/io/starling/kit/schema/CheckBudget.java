@@ -100,6 +100,11 @@ public final class CheckBudget {
     spend(schemaWork + assertions);
   }
 
+  /** Returns the work that has not been spent. */
+  public long workLeft() {
+    return workLeft;
+  }
+
   /** Counts work that keeps no memory, and throws if there is too much. */
   public void spend(long work) {
     workLeft -= work;

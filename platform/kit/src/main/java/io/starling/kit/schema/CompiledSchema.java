@@ -30,7 +30,14 @@ final class CompiledSchema {
   record Missing(String reference) {}
 
   private static final Set<String> PLAIN_KEYWORDS =
-      Set.of("type", "items", "properties", "required", "additionalProperties");
+      Set.of(
+          "type",
+          "items",
+          "minItems",
+          "maxItems",
+          "properties",
+          "required",
+          "additionalProperties");
 
   /** Common keywords that refuse no value. If one is missing here, validation is only slower. */
   private static final Set<String> INERT_KEYWORDS =
@@ -84,8 +91,11 @@ final class CompiledSchema {
   /** Whether the schema only refers to the one in {@link #allOf}. */
   boolean isReference;
 
-  /** Null unless the schema is plain and allows objects. */
+  /** Null unless the schema is plain, allows objects, and describes their fields. */
   @Nullable PlainFields plainFields;
+
+  double minItems;
+  double maxItems;
 
   CompiledSchema(Object schema) {
     written =
@@ -101,7 +111,12 @@ final class CompiledSchema {
   void classify() {
     isPlain = !isFalse && hasOnly(PLAIN_KEYWORDS);
     isReference = allOf.length == 1 && hasOnly(Set.of("$ref"));
-    plainFields = isPlain && types.contains(ValueType.OBJECT) ? PlainFields.of(this) : null;
+    plainFields =
+        isPlain && types.contains(ValueType.OBJECT) && describesFields()
+            ? PlainFields.of(this)
+            : null;
+    minItems = number("minItems", 0);
+    maxItems = number("maxItems", Double.POSITIVE_INFINITY);
   }
 
   private boolean hasOnly(Set<String> keywords) {

@@ -1,5 +1,7 @@
 package io.starling.kit.schema;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.starling.wamp.serializer.PayloadCursor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -7,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 /** A schema's properties in their written order, numbered so that one word can list them. */
 final class PlainFields {
 
-  private final String[] names;
+  private final List<String> names;
+  private final byte[][] keys;
   private final CompiledSchema[] schemas;
   private long required;
 
-  private PlainFields(String[] names, CompiledSchema[] schemas) {
+  private PlainFields(List<String> names, CompiledSchema[] schemas) {
     this.names = names;
+    this.keys = names.stream().map(name -> name.getBytes(UTF_8)).toArray(byte[][]::new);
     this.schemas = schemas;
   }
 
@@ -27,9 +31,7 @@ final class PlainFields {
       return null;
     }
     PlainFields fields =
-        new PlainFields(
-            names.toArray(String[]::new),
-            schema.properties.values().toArray(CompiledSchema[]::new));
+        new PlainFields(names, schema.properties.values().toArray(CompiledSchema[]::new));
     for (String name : schema.required) {
       int index = names.indexOf(name);
       if (index < 0) {
@@ -42,13 +44,18 @@ final class PlainFields {
 
   /** Returns the index of the cursor's key, or -1. The search starts at the expected index. */
   int indexOf(PayloadCursor cursor, int expected) {
-    for (int i = expected; i < expected + names.length; i++) {
-      int index = i < names.length ? i : i - names.length;
-      if (cursor.keyEquals(names[index])) {
+    for (int i = expected; i < expected + keys.length; i++) {
+      int index = i < keys.length ? i : i - keys.length;
+      if (cursor.keyEquals(keys[index])) {
         return index;
       }
     }
     return -1;
+  }
+
+  /** Returns -1 for a name that is not declared. */
+  int indexOf(String name) {
+    return names.indexOf(name);
   }
 
   CompiledSchema schema(int index) {

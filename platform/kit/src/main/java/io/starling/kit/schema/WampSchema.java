@@ -5,6 +5,7 @@ import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,8 +85,21 @@ public final class WampSchema {
    * much faster than decoding the value, but it can also return false for a valid one.
    */
   public boolean confirms(PayloadCursor cursor) {
+    return confirms(cursor, streamed -> streamed.confirms(compiled()));
+  }
+
+  /**
+   * Like {@link #confirms(PayloadCursor)}, for the object that has all arguments of a payload.
+   *
+   * @param names of the positional arguments
+   */
+  public boolean confirmsArguments(PayloadCursor cursor, List<String> names) {
+    return confirms(cursor, streamed -> streamed.confirmsArguments(compiled(), names));
+  }
+
+  private static boolean confirms(PayloadCursor cursor, Predicate<StreamedEvaluation> test) {
     try {
-      return new StreamedEvaluation(cursor, CheckBudget.present()).confirms(compiled());
+      return test.test(new StreamedEvaluation(cursor, CheckBudget.present()));
     } catch (IllegalArgumentException _) {
       return false;
     }

@@ -13,7 +13,8 @@ import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.PayloadView;
 import io.starling.wamp.serializer.ValueCodec;
 import java.util.HexFormat;
-import java.util.Map;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,8 @@ class StreamedEvaluationTest {
           {'properties': {'é': {'type': 'null'}}}                 | {'e': 1} | {'é': 1}
           {'properties': {'a': {}}, 'maxProperties': 1}           | {'a': 1} | {'a': 1, 'b': 2}
           {'patternProperties': {'^a': false}}                    | {'b': 1} | {'a': 1}
+          {'items': {}, 'minItems': 1}                            | [1]      | []
+          {'items': {}, 'maxItems': 1}                            | [1]      | [1, 2]
           {'items': {}, 'uniqueItems': true}                      | [1, 2]   | [1, 1]
           {'type': 'string', 'contentEncoding': 'base64'}         | '\\u0000' | 'a'
           {'$ref': '#/$defs/A', 'type': 'null', '$defs': {'A': {}}} | null   | []
@@ -98,11 +101,53 @@ class StreamedEvaluationTest {
     assertThat(confirms("{}", codec.argument(HexFormat.of().parseHex("82a1310101c0")))).isFalse();
   }
 
-  @Test
-  void keywordArgumentsAreOneValueUnlessTheyAreEmptyOrFollowPositionalOnes() {
-    assertThat(confirms(ORDER, payload("", "{'id': 'a'}"))).isTrue();
-    assertThat(confirms(ORDER, payload("[{'id': 'a'}]", "{'id': 'a'}"))).isFalse();
-    assertThat(confirms("{'type': 'object'}", payload("", "{}"))).isFalse();
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          true  | ``            | {'id': 'a'}
+          true  | []            | {'id': 'a'}
+          true  | ['a', []]     | ``
+          true  | ['a']         | {}
+          true  | ['a']         | {'items': [], 'note': 1}
+          false | ['a']         | {'id': 'a'}
+          false | ['a']         | {'items': 1}
+          false | ['a', [], 1]  | ``
+          false | [1]           | ``
+          false | ``            | {}
+          """)
+  void positionalAndKeywordArgumentsAreOneObject(boolean isConfirmed, String args, String kwargs) {
+    WampSchema schema = schema(ORDER);
+
+    assertThat(
+            passes(
+                payload(args, kwargs),
+                CheckBudget.forSchemas(),
+                cursor -> schema.confirmsArguments(cursor, List.of("id", "items"))))
+        .isEqualTo(isConfirmed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          4  | {'items': {'properties': {'a': {}}}} | [%s] | {'k%d': [1]}
+          93 | {'additionalProperties': {}}         | {%s} | 'k%d': 1
+          4  | {'properties': {'a': {}}}            | {'b': [%s]} | %d
+          4  | {'items': {}, 'not': false}          | [%s] | %d
+          """)
+  void eachItemOrFieldOfALargeValueIsCharged(
+      int bytes, String schema, String container, String entry) {
+    Payload payload = payload("[" + container.formatted(joined(0, 5_000, entry)) + "]", "");
+
+    for (int limit : new int[] {4_500 * bytes, 6_000 * bytes}) {
+      CheckBudget budget = new CheckBudget(limit, Long.MAX_VALUE, IllegalArgumentException::new);
+      assertThat(confirms(schema, payload, budget)).isEqualTo(limit > 5_000 * bytes);
+    }
   }
 
   private static String joined(int from, int to, String format) {
@@ -124,16 +169,25 @@ class StreamedEvaluationTest {
         json(kwargs).length);
   }
 
+  private static WampSchema schema(String written) {
+    return WampSchema.of(new ValueCodec(SerializerFormat.JSON).read(json(written), _ -> {}));
+  }
+
   private boolean confirms(String written, Payload payload) {
-    Map<?, ?> keywords =
-        (Map<?, ?>) new ValueCodec(SerializerFormat.JSON).read(json(written), _ -> {});
-    WampSchema schema = WampSchema.of(keywords);
+    return confirms(written, payload, CheckBudget.forSchemas());
+  }
+
+  private boolean confirms(String written, Payload payload, CheckBudget budget) {
+    WampSchema schema = CheckBudget.forSchemas().run(schema(written)::prepare);
+    return passes(
+        payload,
+        budget,
+        cursor -> cursor.toArguments() && schema.confirms(cursor) && !cursor.more());
+  }
+
+  private boolean passes(Payload payload, CheckBudget budget, Predicate<PayloadCursor> test) {
     try {
-      return CheckBudget.forSchemas()
-          .run(
-              () ->
-                  PayloadCursor.testSoleArgument(readers, payload, schema::confirms)
-                      || PayloadCursor.testKeywords(readers, payload, schema::confirms));
+      return budget.run(() -> PayloadCursor.test(readers, payload, test));
     } catch (PayloadView.RepeatedKey | ProtocolViolation _) {
       return false;
     }
