@@ -6,8 +6,8 @@ import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.TopicPattern;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.KeyIndex;
-import io.starling.store.log.KeyIndex.Key;
 import io.starling.store.log.KeyIndex.Numbered;
+import io.starling.store.log.KeyIndex.SearchKey;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.TopicFilters;
 import java.io.IOException;
@@ -82,25 +82,25 @@ final class TopicKeys implements KeyIndex.Keys {
   List<Numbered> search(
       LocalLog log, @Nullable TopicPattern topics, long from, long to, int most, long bytes)
       throws IOException {
-    Key key = topics == null ? null : of(topics);
+    SearchKey key = topics == null ? null : of(topics);
     return key == null ? List.of() : log.search(key, from, to, Math.min(most, EVENTS_MAX), bytes);
   }
 
   /** Returns a key that all events of a subscription have; null if there is no narrowing one. */
-  private @Nullable Key of(TopicPattern subscription) {
+  private @Nullable SearchKey of(TopicPattern subscription) {
     if (hasOneTopic) {
       return null;
     }
     String text = literalPrefix(subscription);
     if (subscription.match() == MatchPolicy.EXACT) {
-      return new Key(hash(text, 0, text.length()), 0);
+      return new SearchKey(hash(text, 0, text.length()), 0);
     }
     int length = prefixes(text, _ -> {});
     if (length > shared) {
-      return new Key(hash(text, 0, length), 0);
+      return new SearchKey(hash(text, 0, length), 0);
     }
     return hasLiteralSuffix(subscription) && !sharesSuffix
-        ? new Key(suffix(subscription.uri().text()), WITH_SUFFIX)
+        ? new SearchKey(suffix(subscription.uri().text()), WITH_SUFFIX)
         : null;
   }
 

@@ -3,7 +3,7 @@ package io.starling.store.log;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.DiskFile;
-import io.starling.store.log.KeyIndex.Key;
+import io.starling.store.log.KeyIndex.SearchKey;
 import io.starling.store.log.SegmentIndex.Summary;
 import io.starling.store.log.SegmentKeys.Hit;
 import java.io.IOException;
@@ -82,8 +82,8 @@ final class KeyFile {
    * @throws java.nio.file.NoSuchFileException if there is no file
    * @throws DamagedException if it is damaged, or was written for other entries
    */
-  static @Nullable List<Hit> find(Disk disk, Summary segment, Key key, int from, int step, int most)
-      throws IOException {
+  static @Nullable List<Hit> find(
+      Disk disk, Summary segment, SearchKey key, int from, int step, int most) throws IOException {
     try (DiskFile file = disk.open(name(segment.base()))) {
       RowTable table = table(disk, file, segment);
       if (key.since() > 0 && key.since() > version(file, table)) {

@@ -31,7 +31,7 @@ final class KeyFilter {
   }
 
   /** Returns true only if no entry has the key. */
-  boolean lacks(KeyIndex.Key key) {
+  boolean lacks(KeyIndex.SearchKey key) {
     return key.since() <= version
         && IntStream.range(0, PROBES).anyMatch(probe -> !bits.get(bit(key.hash(), probe)));
   }

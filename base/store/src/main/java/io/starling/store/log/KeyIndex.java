@@ -47,7 +47,7 @@ public final class KeyIndex {
    *
    * @param since the first {@linkplain Keys#version version} that has this kind of key
    */
-  public record Key(int hash, int since) {}
+  public record SearchKey(int hash, int since) {}
 
   /** Computes the keys of entries. Each version must give all keys of the earlier ones. */
   @FunctionalInterface
@@ -110,7 +110,8 @@ public final class KeyIndex {
    * @return all entries with the key up to where the search stopped, and the last entry searched,
    *     whatever its keys; none if the index cannot be used at {@code from}
    */
-  public List<Numbered> find(Key key, long from, long to, int most, long bytes) throws IOException {
+  public List<Numbered> find(SearchKey key, long from, long to, int most, long bytes)
+      throws IOException {
     return new Search(key, from, to, most, bytes).run();
   }
 
@@ -132,7 +133,7 @@ public final class KeyIndex {
 
   private void addFilter(Summary segment) throws IOException {
     builtUpTo = segment.end();
-    build(segment, new Key(0, 0), 0, 1, 0);
+    build(segment, new SearchKey(0, 0), 0, 1, 0);
     try {
       filters.put(segment.base(), KeyFile.filter(disk, segment));
     } catch (NoSuchFileException | DamagedException _) {
@@ -147,7 +148,7 @@ public final class KeyIndex {
 
   private final class Search {
 
-    private final Key key;
+    private final SearchKey key;
     private final long from;
     private final long to;
     private final int step;
@@ -159,7 +160,7 @@ public final class KeyIndex {
     /** The number after the last entry that was searched. */
     private long next;
 
-    Search(Key key, long from, long to, int most, long bytes) {
+    Search(SearchKey key, long from, long to, int most, long bytes) {
       this.key = key;
       this.from = from;
       this.to = to;
@@ -258,7 +259,7 @@ public final class KeyIndex {
   }
 
   private synchronized @Nullable List<Hit> fromMemory(
-      Summary segment, Key key, int from, int step, int most) throws IOException {
+      Summary segment, SearchKey key, int from, int step, int most) throws IOException {
     if (open.base() != segment.base()) {
       open = new SegmentKeys(segment.base());
       openBytes = 0;
@@ -277,7 +278,7 @@ public final class KeyIndex {
     }
   }
 
-  private @Nullable List<Hit> fromFile(Summary segment, Key key, int from, int step, int most)
+  private @Nullable List<Hit> fromFile(Summary segment, SearchKey key, int from, int step, int most)
       throws IOException {
     try {
       return KeyFile.find(disk, segment, key, from, step, most);
@@ -286,7 +287,7 @@ public final class KeyIndex {
     }
   }
 
-  private @Nullable List<Hit> build(Summary segment, Key key, int from, int step, int most)
+  private @Nullable List<Hit> build(Summary segment, SearchKey key, int from, int step, int most)
       throws IOException {
     synchronized (building) {
       List<Hit> builtByOthers = fromFile(segment, key, from, step, most);

@@ -6,8 +6,8 @@ import io.starling.store.disk.Disk;
 import io.starling.store.disk.DiskFile;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedDisk.PowerLost;
-import io.starling.store.log.KeyIndex.Key;
 import io.starling.store.log.KeyIndex.Numbered;
+import io.starling.store.log.KeyIndex.SearchKey;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class KeyIndexTest {
 
-  private static final Key RARE = new Key(-7, 0);
-  private static final Key ADDED = new Key(-8, 1);
+  private static final SearchKey RARE = new SearchKey(-7, 0);
+  private static final SearchKey ADDED = new SearchKey(-8, 1);
   private static final int ENTRIES = 1_200;
   private static final JournalSettings SETTINGS =
       new JournalSettings(64 << 10, 0, 1 << 30, Duration.ofDays(1), true, new UUID(1, 1));
@@ -106,7 +106,8 @@ class KeyIndexTest {
     SimulatedDisk disk = withEarlierFiles(1);
     try (Journal journal = Journal.open(disk, SETTINGS)) {
       KeyIndex index = prepared(journal, disk, 1);
-      assertThat(index.find(new Key(7, 0), 1, ENTRIES, 1, 1).getFirst().number()).isEqualTo(7);
+      assertThat(index.find(new SearchKey(7, 0), 1, ENTRIES, 1, 1).getFirst().number())
+          .isEqualTo(7);
       assertThat(indexed).isZero();
 
       assertFindsAddedKey(index);
@@ -216,7 +217,7 @@ class KeyIndexTest {
         index.buildNext();
       }
       for (long id = 21; id < entries; id += 999) {
-        assertThat(index.find(new Key((int) id / 3, 0), 1, entries, 1, 1).getFirst().number())
+        assertThat(index.find(new SearchKey((int) id / 3, 0), 1, entries, 1, 1).getFirst().number())
             .isEqualTo(id);
       }
       opened = 0;

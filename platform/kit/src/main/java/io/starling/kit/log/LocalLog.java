@@ -364,7 +364,7 @@ public final class LocalLog {
   }
 
   /** See {@link KeyIndex#find}. Finds nothing without an {@linkplain LogFiles#index index}. */
-  public List<Numbered> search(KeyIndex.Key key, long from, long to, int countMax, long bytes)
+  public List<Numbered> search(KeyIndex.SearchKey key, long from, long to, int countMax, long bytes)
       throws IOException {
     return index == null ? List.of() : index.find(key, from, to, countMax, bytes);
   }
