@@ -43,9 +43,14 @@ class Clients:
     """A callee and its callers, on one thread. They parse no payloads, so the node gets most of the machine."""
 
     def __init__(self, machine: Machine, node: Node) -> None:
-        self.machine = machine
+        self.streams: dict[str, Stream] = {}
         self.caller, self.callee = (machine.enter_context(Session(RawSocket(node.address('raw-tcp')))) for _ in range(2))
         self.callee.register('bench.get', x_description={'description': 'Returns records.'})
+
+    def close_streams(self) -> None:
+        """Servers close a connection that is idle while the other cases run."""
+        while self.streams:
+            self.streams.popitem()[1].close()
 
     def answer(self, result: bytes | None) -> None:
         if result is not None:
@@ -66,9 +71,11 @@ class Clients:
         head = f"{'POST' if body else 'GET'} {target.path} HTTP/1.1\r\nHost: {target.netloc}\r\n{headers}"
         head += f'Content-Type: application/json\r\nContent-Length: {len(body)}\r\n' if body else ''
         message = f'{head}\r\n'.encode() + body
-        stream = self.machine.enter_context(Stream((target.hostname, target.port)))
 
         def request() -> bytes:
+            if target.netloc not in self.streams:
+                self.streams[target.netloc] = Stream((target.hostname, target.port))
+            stream = self.streams[target.netloc]
             stream.write(message)
             self.answer(result)
             status, _, response = read_response(stream)
@@ -103,20 +110,21 @@ def start(machine: Machine, upstream: str) -> Node:
     return node
 
 
-def microseconds(case: Case, requests: int) -> float:
+def microseconds(case: Case, clients: Clients, requests: int) -> float:
+    clients.close_streams()
     before = seconds_without_compiler(case.pid)
     for _ in range(requests):
         case.request()
     return (seconds_without_compiler(case.pid) - before) / requests * 1e6
 
 
-def measure(cases: dict[str, Case], node: Node, requests: int) -> dict[str, float]:
+def measure(cases: dict[str, Case], node: Node, clients: Clients, requests: int) -> dict[str, float]:
     for _ in range(WARM_UP_MAX):
         before = compiler_seconds([node.pid])
-        seconds = sum(microseconds(case, requests) for case in cases.values()) * requests / 1e6
+        seconds = sum(microseconds(case, clients, requests) for case in cases.values()) * requests / 1e6
         if compiler_seconds([node.pid]) - before < QUIET * seconds:
             break
-    rounds = [{name: microseconds(case, requests) for name, case in cases.items()} for _ in range(ROUNDS)]
+    rounds = [{name: microseconds(case, clients, requests) for name, case in cases.items()} for _ in range(ROUNDS)]
     return {name: statistics.median(costs[name] for costs in rounds) for name in cases}
 
 
@@ -144,9 +152,10 @@ def main(options: argparse.Namespace) -> None:
                 'forward': Case(node.pid, clients.http(f'{base}/bench/files/{name}')),
             }
             chosen = dict.fromkeys(case for path in options.only for case in (PEERS[path], path))
+            clients.close_streams()
             for case in chosen.keys() - {'body', 'wamp-body'}:
                 assert cases[case].request().count(b'TEA-') >= count, case
-            costs = measure({case: cases[case] for case in chosen}, node, max(1, int(options.megabytes * 1e6 / (len(payload) + OVERHEAD))))
+            costs = measure({case: cases[case] for case in chosen}, node, clients, max(1, int(options.megabytes * 1e6 / (len(payload) + OVERHEAD))))
             for path in options.only:
                 cost, peer = costs[path], costs[PEERS[path]]
                 print(f'| {len(payload):,} | {path} | {cost:,.0f} | {peer:,.0f} | {cost / peer:.1f} |', flush=True)
