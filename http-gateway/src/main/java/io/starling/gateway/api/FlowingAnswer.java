@@ -1,5 +1,6 @@
 package io.starling.gateway.api;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -113,7 +114,16 @@ final class FlowingAnswer implements AnswerReader {
 
   @Override
   public CompletableFuture<?> received(byte[] piece) {
-    latest = responder.exchange().write(Unpooled.wrappedBuffer(piece));
+    return write(Unpooled.wrappedBuffer(piece));
+  }
+
+  @Override
+  public CompletableFuture<?> receivedBuffer(ByteBuf piece) {
+    return write(piece.retainedSlice());
+  }
+
+  private CompletableFuture<?> write(ByteBuf piece) {
+    latest = responder.exchange().write(piece);
     return latest.thenRun(() -> heard = System.nanoTime());
   }
 

@@ -1,5 +1,7 @@
 package io.starling.kit.http;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -28,6 +30,11 @@ public interface AnswerReader {
    * @return is done, on the same loop, when the next piece may come
    */
   CompletableFuture<?> received(byte[] piece);
+
+  /** Like {@link #received}, for a piece in a borrowed buffer. By default it is copied. */
+  default CompletableFuture<?> receivedBuffer(ByteBuf piece) {
+    return received(ByteBufUtil.getBytes(piece));
+  }
 
   /** Returns how much longer to wait for the end when the time of the request is over. */
   default Duration moreTime() {

@@ -81,10 +81,10 @@ final class ComingAnswer {
    */
   void add(ByteBuf piece) {
     makeRoom((long) gathered.readableBytes() + piece.readableBytes());
-    if (isPassedOn && reader != null) {
-      give(reader, ByteBufUtil.getBytes(piece));
-    } else {
+    if (!isPassedOn || reader == null) {
       gathered.writeBytes(piece);
+    } else if (piece.isReadable()) {
+      await(reader.receivedBuffer(piece));
     }
   }
 
@@ -112,14 +112,15 @@ final class ComingAnswer {
     isPassedOn = true;
     passedOn.run();
     to.begun(head.status().code(), head.headers());
-    give(to, ByteBufUtil.getBytes(gathered));
+    if (gathered.isReadable()) {
+      await(to.received(ByteBufUtil.getBytes(gathered)));
+    }
     gathered.clear().capacity(0);
   }
 
-  /** Gives the reader a piece, and reads on when it is done with it. */
-  private void give(AnswerReader to, byte[] piece) {
-    CompletableFuture<?> taken = piece.length == 0 ? null : to.received(piece);
-    if (taken == null || taken.isDone()) {
+  /** Reads on when the reader is done with a piece. */
+  private void await(CompletableFuture<?> taken) {
+    if (taken.isDone()) {
       return;
     }
     waiting++;
