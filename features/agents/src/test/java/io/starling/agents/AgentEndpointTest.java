@@ -218,6 +218,18 @@ class AgentEndpointTest {
   }
 
   @Test
+  void aResultIsTheSameWithAndWithoutASchema() {
+    register("com.shop.public.passed", Map.of("title", "Passed"));
+    register("com.shop.public.parsed", Map.of("result", Map.of("type", "object")));
+    Map<String, ?> arguments = Map.of("args", List.of("\"}],\\é\n", 0.0005, Map.of()));
+
+    assertThat(call("ann", "com_shop_public_passed", arguments))
+        .isEqualTo(call("ann", "com_shop_public_parsed", arguments))
+        .asString()
+        .contains("structuredContent={", "isError=false");
+  }
+
+  @Test
   void anAgentIsToldThatTheWorkIsDoneWhenTheResultDoesNotFit() {
     register("com.shop.public.order", Map.of("result", Map.of("type", "string")));
 

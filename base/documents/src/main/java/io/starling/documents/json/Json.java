@@ -11,6 +11,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.starling.documents.expression.BoundedWriter;
+import io.starling.documents.expression.EncodedJson;
 import io.starling.documents.expression.Sizes;
 import io.starling.documents.expression.ValueText;
 import io.starling.settings.SyntaxError;
@@ -383,6 +384,12 @@ public final class Json {
         out.writeEndArray();
       }
       case Written(String json) -> out.writeRawValue(json);
+      case EncodedJson json when out.getOutputTarget() instanceof OutputStream stream -> {
+        out.writeRawValue(""); // Writes the separator. The generator takes no raw bytes.
+        out.flush();
+        stream.write(json.utf8());
+      }
+      case EncodedJson json -> out.writeRawValue(json.text());
       case byte[] bytes when dialect == Dialect.PLAIN -> out.writeBinary(bytes);
       case Number number when dialect == Dialect.PLAIN -> out.writeNumber(ValueText.of(number));
       case byte[] bytes -> out.writeString(BINARY + Base64.getEncoder().encodeToString(bytes));

@@ -3,6 +3,7 @@ package io.starling.agents.offer;
 import io.starling.agents.rpc.OriginalResult;
 import io.starling.agents.rpc.RpcException;
 import io.starling.documents.expression.Context;
+import io.starling.documents.expression.EncodedJson;
 import io.starling.documents.json.Json;
 import io.starling.kit.session.RunningCall;
 import io.starling.kit.session.SessionEnded;
@@ -59,19 +60,30 @@ final class Caller {
 
   /** Calls a procedure, and waits for the outcome. */
   CallOutcome call(Offer offer, Map<String, ?> arguments, Conversation agent) {
-    return charged(outcome(offer, arguments, options, agent), RESPONSE_COPIES, agent);
+    return charged(outcome(offer, arguments, options, false, agent), RESPONSE_COPIES, agent);
+  }
+
+  /** Like {@link #call}, but a result that has no schema to match may be an {@link EncodedJson}. */
+  CallOutcome callTool(Offer tool, Map<String, ?> arguments, Conversation agent) {
+    boolean passesJson = tool.description.result() == null;
+    return charged(outcome(tool, arguments, options, passesJson, agent), RESPONSE_COPIES, agent);
   }
 
   /** Calls an imported tool, and asks for its {@link OriginalResult}. */
   CallOutcome callImported(Offer offer, Map<String, ?> arguments, Conversation agent) {
     CallOutcome outcome =
-        outcome(offer, arguments, options.withAttributes(Map.of(Told.MCP_RESULT, true)), agent);
+        outcome(
+            offer, arguments, options.withAttributes(Map.of(Told.MCP_RESULT, true)), false, agent);
     return charged(
         outcome, outcome.kwargs().containsKey(Told.MCP_RESULT) ? 1 : RESPONSE_COPIES, agent);
   }
 
   private static CallOutcome outcome(
-      Offer offer, Map<String, ?> arguments, CallOptions options, Conversation agent) {
+      Offer offer,
+      Map<String, ?> arguments,
+      CallOptions options,
+      boolean passesJson,
+      Conversation agent) {
     boolean tells = agent.progressToken() != null || offer.description.speaksMcp();
     ValuePayload input = payload(offer, arguments);
     AtomicLong count = new AtomicLong();
@@ -83,7 +95,8 @@ final class Caller {
                 Payload.of(input.args(), input.kwargs()),
                 traced(options.withReceiveProgress(tells), agent),
                 result -> tell(offer, result, count.incrementAndGet(), agent),
-                agent.memory());
+                agent.memory(),
+                passesJson);
     agent.onGone(running::cancel);
     return await(running);
   }

@@ -1,5 +1,6 @@
 package io.starling.agents.offer;
 
+import io.starling.documents.expression.EncodedJson;
 import io.starling.documents.json.Json;
 import io.starling.kit.description.Description;
 import io.starling.router.port.CallOutcome;
@@ -63,7 +64,11 @@ final class Contents {
   }
 
   static String text(@Nullable Object value) {
-    return value instanceof String text ? text : Json.write(value);
+    return switch (value) {
+      case String text -> text;
+      case EncodedJson json -> json.text();
+      case null, default -> Json.write(value);
+    };
   }
 
   private static String base64(byte[] octets) {

@@ -3,6 +3,7 @@ package io.starling.agents.offer;
 import io.starling.agents.rpc.OriginalResult;
 import io.starling.agents.rpc.RpcException;
 import io.starling.agents.rpc.RpcMessage;
+import io.starling.documents.expression.EncodedJson;
 import io.starling.kit.description.Description;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Descriptions;
@@ -73,7 +74,7 @@ final class Tools {
       return converted(tool, caller.converse(tool, arguments, params, agent), agent);
     }
     if (!asksForOriginal(tool, agent)) {
-      return converted(tool, caller.call(tool, arguments, agent), agent);
+      return converted(tool, caller.callTool(tool, arguments, agent), agent);
     }
     CallOutcome outcome = caller.callImported(tool, arguments, agent);
     Map<String, ?> original = OriginalResult.unwrap(outcome, agent.takesAnyValue());
@@ -140,7 +141,9 @@ final class Tools {
     Map<String, @Nullable Object> result = new LinkedHashMap<>();
     result.put("content", List.of(Contents.block(value, tool)));
     boolean isPromised = tool.description.result() != null && agent.takesAnyValue();
-    if (value instanceof Map || isPromised) {
+    boolean isObject =
+        value instanceof Map || (value instanceof EncodedJson json && !json.isList());
+    if (isObject || isPromised) {
       result.put("structuredContent", value);
     }
     result.put("isError", false);
