@@ -8,6 +8,7 @@ import io.starling.documents.json.Json;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.ContentCodings;
 import io.starling.kit.files.MediaTypes;
+import io.starling.kit.secret.SecretMask;
 import io.starling.kit.session.PassedJson;
 import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.UrlEncoded;
@@ -79,7 +80,9 @@ public final class Bodies {
       byte[] octets, String contentType, LongConsumer memory) {
     String mediaType = MediaTypes.withoutParameters(contentType);
     EncodedJson passed =
-        mediaType.isEmpty() || isJson(mediaType) ? PassedJson.ofDocument(octets, memory) : null;
+        mediaType.isEmpty() || isJson(mediaType)
+            ? PassedJson.ofDocument(octets, SecretMask.NONE, memory)
+            : null;
     if (passed == null) {
       return read(octets, contentType, memory);
     }

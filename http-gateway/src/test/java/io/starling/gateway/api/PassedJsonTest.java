@@ -20,10 +20,12 @@ import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Passing;
 import io.starling.gateway.http.Bodies;
 import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.secret.SecretMask;
 import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.PassedJson;
 import io.starling.kit.testing.HttpApi;
 import io.starling.kit.testing.SmallNode;
+import io.starling.settings.Secret;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
@@ -37,6 +39,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -45,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Passing JSON on gives the same messages, errors and charges as parsing it. */
 @Timeout(120)
@@ -166,8 +170,30 @@ class PassedJsonTest {
     assertThat(args).as(name).hasSize(1);
     assertThat(reader.kwargs(result, _ -> {})).as(name).isEmpty();
     assertThat(new String(Bodies.json(fast), UTF_8)).as(name).isEqualTo(Json.write(value));
+    List<Object> document = List.of(1, Map.of("a", fast), fast);
+    String inDocument = Json.write(List.of(1, Map.of("a", value), value));
+    assertThat(Json.write(document)).as(name).isEqualTo(inDocument);
+    assertThat(new String(Json.write(document, _ -> {}), UTF_8)).as(name).isEqualTo(inDocument);
     assertThat(Bodies.messagePack(fast)).as(name).isEqualTo(Bodies.messagePack(value));
     assertThat(charged.get()).as(name).isEqualTo(expected.get());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Green tea", "2147483648", "日本語 and more", "],{\"x\":1}]"})
+  void aDocumentWithASecretIsNotPassed(String secret) {
+    SecretMask mask = SecretMask.forData(List.of(Secret.of(secret)));
+    int masked = 0;
+    for (int i = 0; i < CASES / 4; i++) {
+      byte[] text = json.bytes();
+      if (PassedJson.ofDocument(text, SecretMask.NONE, _ -> {}) != null) {
+        Object value = Json.read(text, _ -> {});
+        if (!Objects.equals(mask.hideIn(value), value)) {
+          masked++;
+          assertThat(PassedJson.ofDocument(text, mask, _ -> {})).as("seed " + seed).isNull();
+        }
+      }
+    }
+    assertThat(masked).isPositive();
   }
 
   @ParameterizedTest

@@ -10,6 +10,7 @@ import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,9 @@ public final class JsonSurvey {
     void string(int chars, long size);
 
     void number();
+
+    /** Returns whether a string or key may be passed on. The supplier creates it. */
+    boolean admits(int chars, Supplier<String> text);
   }
 
   /** Leaves room for any message or document around the value. */
@@ -79,6 +83,7 @@ public final class JsonSurvey {
   private final EncodedPayload source;
   private final TokenReader in;
   private final Meter meter;
+  private final Supplier<String> lastString;
   private long[] keyHashes = new long[16];
   private int keys;
 
@@ -103,6 +108,7 @@ public final class JsonSurvey {
     this.source = source;
     this.in = Formats.reader(source.format(), DEPTH_MAX);
     this.meter = meter;
+    this.lastString = in::string;
     this.needsRewriting = source.format() != SerializerFormat.JSON;
   }
 
@@ -198,6 +204,7 @@ public final class JsonSurvey {
       }
       hashBits |= 1L << (pushKey() >>> (Long.SIZE - 6));
       parsedSize += ValueReader.pair(chars);
+      require(meter.admits(chars, lastString));
       meter.pair(pairs, chars, size);
       if (!scanScalar()) {
         readValue();
@@ -354,6 +361,7 @@ public final class JsonSurvey {
 
   private void string() {
     parsedSize += ValueReader.TEXT + in.textLength;
+    require(meter.admits(chars, lastString));
     meter.string(chars, size);
   }
 

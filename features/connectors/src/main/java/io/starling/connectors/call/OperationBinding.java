@@ -8,10 +8,12 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.starling.connectors.document.Procedure;
 import io.starling.connectors.request.RequestTemplate;
 import io.starling.documents.expression.Context;
+import io.starling.documents.expression.EncodedJson;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.json.Json;
 import io.starling.kit.http.Upstreams.Response;
 import io.starling.kit.secret.SecretMask;
+import io.starling.kit.session.PassedJson;
 import io.starling.router.port.ServiceCall;
 import io.starling.wamp.retry.RetryAfter;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 record OperationBinding(Procedure procedure, ConnectorSecrets secrets) implements Binding {
 
   private static final int ERROR_BODY_MAX = 64 << 10;
+
+  /** Callers inside the node take a result as values, so it must be parsed for them. */
+  private static final Set<String> SERIALIZING_TRANSPORTS = Set.of("websocket", "rawsocket");
 
   @Override
   public RequestTemplate.Filled request(ServiceCall call, LongConsumer memory) {
@@ -63,6 +69,13 @@ record OperationBinding(Procedure procedure, ConnectorSecrets secrets) implement
       throw error(response, memory);
     }
     SecretMask mask = secrets.ofResults(response);
+    EncodedJson passed =
+        !isSeeOther && passesOn(call, response)
+            ? PassedJson.ofDocument(response.body(), mask, memory)
+            : null;
+    if (passed != null) {
+      return List.of(PassedJson.forWamp(passed));
+    }
     Object body =
         isSeeOther
             ? Map.of("location", response.headers().get(HttpHeaderNames.LOCATION))
@@ -87,6 +100,12 @@ record OperationBinding(Procedure procedure, ConnectorSecrets secrets) implement
     facts.put("body", body);
     Context context = new Context(Map.of("response", facts), memory);
     return Collections.singletonList(mask.hideIn(context.written(result.valueIn(context))));
+  }
+
+  private boolean passesOn(ServiceCall call, Response response) {
+    return procedure.result() == null
+        && SERIALIZING_TRANSPORTS.contains(call.origin().transport())
+        && ResponseBody.isJson(response);
   }
 
   private @Nullable Object decode(Response response, LongConsumer memory) {

@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +42,18 @@ public final class SecretMask {
   /** Appears in our URIs, commands and default names. */
   private static final String OWN_NAME = "starling";
 
+  /** Hides nothing. */
+  public static final SecretMask NONE = new SecretMask(List.of());
+
   private static final int LAYERS = 2;
+  private static final Pattern NUMBER = Pattern.compile("[-.E0-9]+");
   private static final List<Escaping> ESCAPINGS = List.of(Escaping.values());
 
   /** Longest first, so that a secret which contains another one is replaced as a whole. */
   private final List<String> spellings;
 
   private final List<String> secrets;
+  private final int shortest;
 
   private SecretMask(List<String> secrets) {
     this.secrets = secrets;
@@ -58,6 +64,7 @@ public final class SecretMask {
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
+    this.shortest = spellings.isEmpty() ? Integer.MAX_VALUE : spellings.getLast().length();
   }
 
   /** Returns a mask for errors and logs, which hides secrets of any length. */
@@ -130,9 +137,19 @@ public final class SecretMask {
         .flatMap(standard -> Stream.of(standard, standard.replace('+', '-').replace('/', '_')));
   }
 
+  /** Returns whether a string of this length is long enough for {@link #hide} to change it. */
+  public boolean mayHideIn(int length) {
+    return length >= shortest;
+  }
+
+  /** Returns whether {@link #hideIn} can replace a number. */
+  public boolean mayHideNumbers() {
+    return spellings.stream().anyMatch(it -> NUMBER.matcher(it).matches());
+  }
+
   /** Returns a string without the secrets. */
   public String hide(String text) {
-    if (spellings.isEmpty() || text.length() < spellings.getLast().length()) {
+    if (!mayHideIn(text.length())) {
       return text;
     }
     String masked = text;

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.documents.expression.EncodedJson;
 import io.starling.documents.expression.Sizes;
+import io.starling.kit.secret.SecretMask;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.EncodedPayload.Transcodings.Part;
 import io.starling.wamp.message.EncodedValue;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +32,22 @@ public final class PassedJson {
   /** Adds up what {@code Json.read} and {@code Context.written} would charge. */
   private static final class Charges implements JsonSurvey.Meter {
 
+    private final SecretMask secrets;
     private long read;
     private long written;
+
+    Charges(SecretMask secrets) {
+      this.secrets = secrets;
+    }
+
+    @Override
+    public boolean admits(int chars, Supplier<String> supplier) {
+      if (!secrets.mayHideIn(chars)) {
+        return true;
+      }
+      String text = supplier.get();
+      return secrets.hide(text).equals(text);
+    }
 
     @Override
     public void list() {
@@ -69,10 +85,11 @@ public final class PassedJson {
 
   private PassedJson() {}
 
-  /** Returns a JSON text as a value, or null if the caller must parse it. */
-  public static @Nullable EncodedJson ofDocument(byte[] json, LongConsumer memory) {
-    Charges charges = new Charges();
-    JsonSurvey survey = JsonSurvey.ofDocument(json, charges);
+  /** Returns a JSON text as a value, or null if the caller must parse it or hide secrets in it. */
+  public static @Nullable EncodedJson ofDocument(
+      byte[] json, SecretMask secrets, LongConsumer memory) {
+    Charges charges = new Charges(secrets);
+    JsonSurvey survey = secrets.mayHideNumbers() ? null : JsonSurvey.ofDocument(json, charges);
     if (survey == null) {
       return null;
     }
@@ -82,7 +99,7 @@ public final class PassedJson {
 
   /** Returns a payload's only argument, or null if the caller must parse the payload. */
   public static @Nullable EncodedJson ofSoleArgument(Payload payload, LongConsumer memory) {
-    Charges charges = new Charges();
+    Charges charges = new Charges(SecretMask.NONE);
     JsonSurvey survey = JsonSurvey.ofSoleArgument(payload, charges);
     if (survey == null) {
       return null;
