@@ -113,7 +113,7 @@ public record ClientConfig(
    *
    * @param connect from the first packet to WELCOME, default 10 s for each router
    * @param ping how long the router may be silent before it is pinged, default 30 s, zero for never
-   * @param close how long to wait for the answer to GOODBYE, default 5 s
+   * @param close how long to wait for the answers to publications and to GOODBYE, default 5 s
    * @param pong how long the router may then stay silent until the connection is given up, default
    *     as long as before the ping
    * @param drain how long closing waits for running invocations, default not at all
@@ -315,7 +315,8 @@ public record ClientConfig(
 
     /**
      * Makes closing unregister all procedures first, and then wait this long for running
-     * invocations, received events and open publications. With zero, the client leaves at once.
+     * invocations, received events and open publications. With zero, it waits only for the answers
+     * to publications that it can send in its present session.
      */
     public Builder drainTimeout(Duration timeout) {
       timing = new Timing(timing.connect(), timing.ping(), timing.close(), timing.pong(), timeout);

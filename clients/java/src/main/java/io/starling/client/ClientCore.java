@@ -378,7 +378,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
         config.timing().close(),
         () -> {
           if (link != null) {
-            link.closed(null);
+            link.drop();
           }
         });
   }

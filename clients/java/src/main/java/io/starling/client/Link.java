@@ -207,8 +207,11 @@ final class Link implements TransportListener, SessionObserver {
     return resumption != null && transport == null && !over;
   }
 
-  /** Says GOODBYE, or drops what is not yet a session. */
+  /** Says GOODBYE after the answers to publications, or drops what is not yet a session. */
   void leave(Uri reason) {
+    if (leaveTimer != null) {
+      return;
+    }
     if (!isEstablished() || isDetached()) {
       if (session != null) {
         session.leave(reason);
@@ -216,8 +219,8 @@ final class Link implements TransportListener, SessionObserver {
       end(new SessionEnd.Left());
       return;
     }
-    session().leave(reason);
-    leaveTimer = loop.after(config.timing().close(), () -> closed(null));
+    session().leaveAfterPublications(reason);
+    leaveTimer = loop.after(config.timing().close(), this::drop);
   }
 
   /** Says GOODBYE to an established session, and ends it without waiting for the answer. */

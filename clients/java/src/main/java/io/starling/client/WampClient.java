@@ -401,9 +401,9 @@ public final class WampClient implements AutoCloseable {
   }
 
   /**
-   * Says GOODBYE after the requests made before, waits for the answer, and closes the client. With
-   * a {@linkplain ClientConfig.Builder#drainTimeout drain timeout}, it first unregisters its
-   * procedures and waits for their running invocations.
+   * Sends the requests made before, waits for the answers to its publications, says GOODBYE, and
+   * closes the client. With a {@linkplain ClientConfig.Builder#drainTimeout drain timeout}, it
+   * first unregisters its procedures and waits for their running invocations.
    *
    * @param reason a close URI
    * @return completes when the client is closed

@@ -21,7 +21,7 @@ class ClientCoreCloseTest extends ClientCoreFixture {
   @Test
   void closingSendsWhatWasAskedForBefore() {
     ClientCore core = joined();
-    core.verbs().publish(PublishRequest.to("com.t"));
+    core.verbs().publish(PublishRequest.to("com.t").withAcknowledge(false));
     CompletableFuture<@Nullable Void> closed = core.close("wamp.close.close_realm");
     loop.run();
 
@@ -35,19 +35,49 @@ class ClientCoreCloseTest extends ClientCoreFixture {
   }
 
   @Test
-  void publicationsGetTheAnswersThatPrecedeTheRoutersGoodbye() {
+  void goodbyeWaitsForTheAnswersToPublications() {
     ClientCore core = joined();
     CompletableFuture<OptionalLong> accepted = core.verbs().publish(PublishRequest.to("com.t"));
     CompletableFuture<OptionalLong> refused = core.verbs().publish(PublishRequest.to("com.u"));
     core.close("wamp.close.close_realm");
+    core.close("wamp.close.close_realm"); // As with leave() inside try-with-resources.
     loop.run();
 
     connector.last().receive(new Published(1, 77));
+    assertThat(connector.last().takeSent()).noneMatch(Goodbye.class::isInstance);
     connector.last().receive(refusal(MessageType.PUBLISH, 2, WampUris.NOT_AUTHORIZED));
+    assertThat(connector.last().takeSent()).singleElement().isInstanceOf(Goodbye.class);
     connector.last().receive(new Goodbye(Map.of(), WampUris.GOODBYE_AND_OUT));
 
     assertThat(accepted).isCompletedWithValue(OptionalLong.of(77));
     assertThat(refused.exceptionNow()).isInstanceOf(WampException.class);
+  }
+
+  @Test
+  void anUnansweredPublicationDelaysGoodbyeByTheCloseTimeout() {
+    ClientCore core = joined();
+    CompletableFuture<OptionalLong> unanswered = core.verbs().publish(PublishRequest.to("com.t"));
+    CompletableFuture<@Nullable Void> closed = core.close("wamp.close.close_realm");
+
+    loop.advance(Duration.ofSeconds(5));
+
+    assertThat(closed).isCompleted();
+    assertThat(unanswered).isCompletedExceptionally();
+    assertThat(connector.last().lastSent()).isInstanceOf(Goodbye.class);
+  }
+
+  @Test
+  void aLostConnectionEndsTheWaitForPublications() {
+    reconnecting();
+    ClientCore core = joined();
+    CompletableFuture<OptionalLong> unanswered = core.verbs().publish(PublishRequest.to("com.t"));
+    CompletableFuture<@Nullable Void> closed = core.close("wamp.close.close_realm");
+    loop.run();
+
+    connector.last().lose();
+
+    assertThat(closed).isCompleted();
+    assertThat(unanswered).isCompletedExceptionally();
   }
 
   @Test
@@ -62,6 +92,7 @@ class ClientCoreCloseTest extends ClientCoreFixture {
     connector.last().writable = true;
     connector.last().listener.writable();
     loop.run();
+    connector.last().receive(new Published(1, 77));
 
     assertThat(connector.last().takeSent())
         .extracting(Message::type)

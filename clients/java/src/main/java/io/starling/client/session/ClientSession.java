@@ -85,6 +85,9 @@ public final class ClientSession {
   private final Invocations invocations;
   private State state = State.NEW;
 
+  /** Waits for the answers to publications, which a router drops when it gets GOODBYE. */
+  private @Nullable Goodbye heldGoodbye;
+
   /** Makes a session over a transport that is open; call {@link #open} next. */
   public ClientSession(MessageSink sink, SessionObserver observer) {
     this.sink = sink;
@@ -141,13 +144,34 @@ public final class ClientSession {
 
   /** Says GOODBYE; the end follows when the router has answered. */
   public void leave(Uri reason) {
+    leaveAfterPublications(reason);
+    releaseGoodbye();
+  }
+
+  /** Like {@link #leave}, but holds GOODBYE until the router has answered all publications. */
+  public void leaveAfterPublications(Uri reason) {
     switch (state) {
       case ESTABLISHED -> {
         state = State.LEAVING;
-        sink.send(new Goodbye(Map.of(), reason));
+        heldGoodbye = new Goodbye(Map.of(), reason);
+        releaseGoodbyeIfAnswered();
       }
       case NEW, JOINING -> end(new SessionEnd.Left());
       case LEAVING, ENDED -> {}
+    }
+  }
+
+  private void releaseGoodbyeIfAnswered() {
+    if (heldGoodbye != null && !requests.hasPublication()) {
+      releaseGoodbye();
+    }
+  }
+
+  private void releaseGoodbye() {
+    Goodbye due = heldGoodbye;
+    heldGoodbye = null;
+    if (due != null && state == State.LEAVING) {
+      sink.send(due);
     }
   }
 
@@ -302,12 +326,16 @@ public final class ClientSession {
 
   private void whileLeaving(Message message) {
     switch (message) {
-      case Goodbye ignored -> end(new SessionEnd.Left());
+      case Goodbye ignored -> {
+        releaseGoodbye();
+        end(new SessionEnd.Left());
+      }
       case Abort ignored -> end(new SessionEnd.Left());
       case Published m -> requests.answered(MessageType.PUBLISH, m.request(), m);
       case Error error when error.requestType() == MessageType.PUBLISH -> requests.refused(error);
-      default -> {} // Nothing else that crossed our GOODBYE has a meaning.
+      default -> {} // Nothing else concerns a client that is leaving.
     }
+    releaseGoodbyeIfAnswered();
   }
 
   private void whileEstablished(Message message, long nowNanos) {

@@ -82,6 +82,10 @@ final class Requests {
     return pending.values().stream().allMatch(Pending.Call.class::isInstance);
   }
 
+  boolean hasPublication() {
+    return pending.values().stream().anyMatch(it -> it.requestType() == MessageType.PUBLISH);
+  }
+
   int size() {
     return pending.size();
   }
