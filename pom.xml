@@ -84,6 +84,7 @@
     <jctools.version>4.0.7</jctools.version>
     <jcstress.version>0.16</jcstress.version>
     <graphql-java.version>26.2</graphql-java.version>
+    <jnats.version>2.27.0</jnats.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <amqp-client.version>5.38.0</amqp-client.version>
@@ -626,6 +627,11 @@
         <groupId>org.openjdk.jcstress</groupId>
         <artifactId>jcstress-core</artifactId>
         <version>${jcstress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nats</groupId>
+        <artifactId>jnats</artifactId>
+        <version>${jnats.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

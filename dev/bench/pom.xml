@@ -99,6 +99,29 @@
       <artifactId>starling-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- These three are for JavaClientLoad.java. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-cbor</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.nats</groupId>
+      <artifactId>jnats</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <!-- Only for logins, and it repeats the classes of our Bouncy Castle. -->
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>bcprov-lts8on</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-events</artifactId>

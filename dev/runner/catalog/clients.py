@@ -1,6 +1,6 @@
 """Clients and contracts."""
 
-from runner.long.needs import CLIENT_CLASS_PATH, LIBRARIES, LINTERS, NODE, NODEJS_24, NPM, PYTHON_CLIENT
+from runner.long.needs import BENCH_CLASS_PATH, CLIENT_CLASS_PATH, LIBRARIES, LINTERS, NATS, NODE, NODEJS_24, NPM, PYTHON_CLIENT
 from runner.long.step import Smallest
 from runner.script import Script
 from runner.tool import Tool
@@ -9,6 +9,9 @@ TOOLS: list[Tool] = [
     Script(
         'scripts/frameworks', 'The packaged clients in projects of real frameworks',
         Smallest('client-trials', '-m slow', minutes=15, needs=[NODE, NPM, PYTHON_CLIENT])),
+    Script(
+        'bench/java_client.py', "The Java client's CPU time per typed message, compared with jnats and Jackson",
+        Smallest('feature-benchmarks', '--warm-up 0 --rounds 1', minutes=2, needs=[NODE, BENCH_CLASS_PATH, NATS])),
     Script(
         'bench/js-clients.sh', "The TypeScript client's CPU time per message, compared with wampy and Autobahn|JS",
         Smallest('feature-benchmarks', '1000 1', minutes=1, needs=[NODE, NPM])),

@@ -57,6 +57,9 @@ _HISTORY = Prerequisite(f'commit {LAST_RELEASE} (run git fetch --unshallow)', la
 RELEASE = _output(
     f'target/compatibility/{LAST_RELEASE}/target/built',
     Step('build-last-release', f'dev/run compatibility {LAST_RELEASE} --build-only', 9, [_HISTORY]))
+BENCH_CLASS_PATH = _output(
+    'dev/bench/target/analysis.classpath',
+    Step('bench-class-path', './mvnw -B -q -pl dev/bench -am test-compile dependency:build-classpath -Dmdep.outputFile=target/analysis.classpath', 3))
 CLIENT_CLASS_PATH = _output(
     'clients/java/target/analysis.classpath',
     Step('client-class-path', './mvnw -B -q -pl clients/java -am test-compile dependency:build-classpath -Dmdep.outputFile=target/analysis.classpath', 1))
