@@ -407,10 +407,6 @@
             <groupId>com.fasterxml.jackson.datatype</groupId>
             <artifactId>*</artifactId>
           </exclusion>
-          <exclusion>
-            <groupId>org.msgpack</groupId>
-            <artifactId>msgpack-core</artifactId>
-          </exclusion>
         </exclusions>
       </dependency>
       <dependency>

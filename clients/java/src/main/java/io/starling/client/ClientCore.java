@@ -456,6 +456,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     }
     state = State.JOINED;
     session = info;
+    mapper.writeAs(info.serializer());
     everJoined = true;
     attempts = 0;
     renewal = Renewal.start(this, loop, info, this::returnDelay);

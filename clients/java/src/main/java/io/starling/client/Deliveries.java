@@ -54,11 +54,9 @@ final class Deliveries {
       return;
     }
     Map<String, Object> details = message.details().attributes();
-    List<Object> args;
-    Map<String, Object> kwargs;
+    MessageArguments arguments;
     try {
-      args = core.mapper().remember(link.reader().args(message.payload()), message.payload());
-      kwargs = link.reader().kwargs(message.payload());
+      arguments = MessageArguments.of(message.payload(), link, core.mapper());
     } catch (ProtocolViolation unreadable) { // By its publisher's fault, not the router's.
       LOG.atWarn()
           .addKeyValue("uri", members.getFirst().topic())
@@ -74,6 +72,7 @@ final class Deliveries {
       }
       return;
     }
+    Map<String, Object> kwargs = arguments.kwargs();
     if (core.config().recovering() && details.containsKey(SubscribeOptions.RETAINED_END)) {
       long omitted = kwargs.get("omitted") instanceof Long count ? count : 0;
       members.forEach(member -> member.retainedEnded(omitted));
@@ -98,7 +97,7 @@ final class Deliveries {
               topic == null ? member.topic() : topic.text(),
               message.publication(),
               message.details(),
-              args,
+              arguments.args(),
               kwargs,
               message.payload().size());
       if (member.offer(event, limits.eventBytesWaiting(), Deliveries::handle)) {
@@ -176,16 +175,15 @@ final class Deliveries {
       return refuse(
           link, open, WampUris.UNAVAILABLE, "too many invocations are waiting for a response");
     }
-    List<Object> args;
-    Map<String, Object> kwargs;
+    MessageArguments arguments;
     try {
-      args = core.mapper().remember(link.reader().args(message.payload()), message.payload());
-      kwargs = link.reader().kwargs(message.payload());
+      arguments = MessageArguments.of(message.payload(), link, core.mapper());
     } catch (ProtocolViolation unreadable) {
       return refuse(link, open, WampUris.INVALID_ARGUMENT, unreadable.text());
     }
     InvocationRun run = new InvocationRun(core, link, open);
-    run.start(new Invocation(registration, message.details(), args, kwargs, run));
+    run.start(
+        new Invocation(registration, message.details(), arguments.args(), arguments.kwargs(), run));
     return run;
   }
 

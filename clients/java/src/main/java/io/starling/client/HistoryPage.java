@@ -2,6 +2,7 @@ package io.starling.client;
 
 import static io.starling.client.RouterValues.field;
 
+import io.starling.client.mapping.ReceivedArguments;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SubscribeOptions;
 import io.starling.wamp.uri.MatchPolicy;
@@ -46,7 +47,7 @@ public final class HistoryPage {
         field(stored, "publication"),
         field(stored, "position"),
         field(stored, "details"),
-        query.core.mapper().remember(args, Payload.of(args, kwargs)),
+        new ReceivedArguments(Payload.of(args, kwargs), query.core.mapper()),
         kwargs);
   }
 

@@ -224,10 +224,8 @@ public final class PendingCall {
     /** Reads a result; null when it cannot be, and the call has failed. */
     private @Nullable CallResult read(Result message) {
       try {
-        return new CallResult(
-            core.mapper().remember(source.reader().args(message.payload()), message.payload()),
-            source.reader().kwargs(message.payload()),
-            message.details());
+        MessageArguments arguments = MessageArguments.of(message.payload(), source, core.mapper());
+        return new CallResult(arguments.args(), arguments.kwargs(), message.details());
       } catch (ProtocolViolation unreadable) { // By the callee's fault, not the router's.
         fail(
             new WampException(

@@ -1,5 +1,6 @@
 package io.starling.client;
 
+import io.starling.client.mapping.ReceivedArguments;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ResultDetails;
 import io.starling.wamp.message.WampUris;
@@ -104,7 +105,9 @@ public final class Tasks {
     List<Object> args = RouterValues.args(stored);
     Map<String, Object> kwargs = RouterValues.kwargs(stored);
     return new CallResult(
-        core.mapper().remember(args, Payload.of(args, kwargs)), kwargs, ResultDetails.DEFAULT);
+        new ReceivedArguments(Payload.of(args, kwargs), core.mapper()),
+        kwargs,
+        ResultDetails.DEFAULT);
   }
 
   Dispatcher dispatcher() {

@@ -3,7 +3,9 @@ package io.starling.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.buffer.Unpooled;
 import io.starling.wamp.message.CallOptions;
+import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.EventDetails;
 import io.starling.wamp.message.InvocationDetails;
@@ -12,7 +14,10 @@ import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Passthru;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Published;
+import io.starling.wamp.message.Result;
+import io.starling.wamp.message.ResultDetails;
 import io.starling.wamp.message.Revocation;
+import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.Subscribe;
 import io.starling.wamp.message.Subscribed;
 import io.starling.wamp.message.Unregister;
@@ -310,5 +315,33 @@ class ClientCoreHandlersTest extends ClientCoreFixture {
   private static io.starling.wamp.message.Invocation invocation(long request, long registration) {
     return new io.starling.wamp.message.Invocation(
         request, registration, InvocationDetails.DEFAULT, Payload.EMPTY);
+  }
+
+  @Test
+  void anUnreadablePayloadReachesNoHandler() {
+    ClientCore core = joined();
+    List<Object> handled = new ArrayList<>();
+    subscribe(core, "com.t", 5, handled::add);
+    register(core, 8, handled::add);
+    CompletableFuture<CallResult> call = core.verbs().call(CallRequest.to("com.p")).result();
+    loop.run();
+    byte[] nullAsKey = {(byte) 0x91, (byte) 0x81, (byte) 0xC0, 1};
+    Payload unreadable =
+        new EncodedPayload(SerializerFormat.MSGPACK, Unpooled.wrappedBuffer(nullAsKey), 0, 4, 4, 0);
+
+    connector
+        .last()
+        .receive(
+            new io.starling.wamp.message.Event(5, 1, EventDetails.DEFAULT, unreadable),
+            new io.starling.wamp.message.Invocation(1, 8, InvocationDetails.DEFAULT, unreadable),
+            new Result(3, ResultDetails.DEFAULT, unreadable));
+    loop.run();
+
+    assertThat(handled).isEmpty();
+    assertThat(news).containsExactly("dropped 1");
+    assertThat(connector.last().lastSent())
+        .isInstanceOfSatisfying(
+            Error.class, error -> assertThat(error.error()).isEqualTo(WampUris.INVALID_ARGUMENT));
+    assertThat(call.exceptionNow()).hasMessageContaining("a dict key cannot be of kind null");
   }
 }

@@ -133,20 +133,47 @@ public final class PayloadReader {
    *     base64
    */
   public void checkValues(Payload payload) {
-    if (payload instanceof EncodedPayload encoded) {
-      checkPart(encoded, ValueKind.LIST, encoded.argsIndex(), encoded.argsLength());
-      checkPart(encoded, ValueKind.DICT, encoded.kwargsIndex(), encoded.kwargsLength());
-    }
+    check(payload, true);
   }
 
-  private void checkPart(EncodedPayload payload, ValueKind container, int index, int length) {
-    if (length > 0) {
-      TokenReader in = begin(payload, index, length);
-      try {
-        ValueReader.checkContents(container, in);
-      } finally {
-        in.end();
-      }
+  /** How many positional and keyword arguments a payload has. A repeated keyword counts twice. */
+  public record Sizes(int args, int kwargs) {}
+
+  /**
+   * Checks a payload without creating its values.
+   *
+   * @throws ProtocolViolation exactly if {@link #args} or {@link #kwargs} would, memory aside
+   */
+  public Sizes checkReadable(Payload payload) {
+    return check(payload, false);
+  }
+
+  private Sizes check(Payload payload, boolean allowsLongIntegers) {
+    return switch (payload) {
+      case ValuePayload values -> new Sizes(values.args().size(), values.kwargs().size());
+      case EncodedPayload bytes ->
+          new Sizes(
+              checkPart(
+                  bytes, bytes.argsIndex(), bytes.argsLength(), ValueKind.LIST, allowsLongIntegers),
+              checkPart(
+                  bytes,
+                  bytes.kwargsIndex(),
+                  bytes.kwargsLength(),
+                  ValueKind.DICT,
+                  allowsLongIntegers));
+    };
+  }
+
+  private int checkPart(
+      EncodedPayload payload, int index, int length, ValueKind kind, boolean allowsLongIntegers) {
+    if (length == 0) {
+      return 0;
+    }
+    TokenReader in = begin(payload, index, length);
+    try {
+      return ValueReader.checkContents(kind, in, allowsLongIntegers);
+    } finally {
+      in.end();
     }
   }
 

@@ -57,6 +57,14 @@ public final class Serializers {
     cbor = new EnvelopeSerializer(SerializerFormat.CBOR, nestingMax, uris, payloads, onRounded);
   }
 
+  /**
+   * Returns a nesting limit for a short-lived reader of accepted bytes. A reader's memory grows
+   * with its limit, and each level needs at least one byte.
+   */
+  public static int nestingOf(int bytes) {
+    return Math.min(bytes, NESTING_LIMIT);
+  }
+
   /** Returns the serializer of a format. */
   public Serializer of(SerializerFormat format) {
     return switch (format) {

@@ -1,7 +1,7 @@
 package io.starling.wamp.serializer;
 
 /** What a value is, whatever the format. */
-enum ValueKind {
+public enum ValueKind {
   /** Null; also CBOR's undefined, and MessagePack's extension 0 that some encoders use for it. */
   NULL("null"),
   BOOL("bool"),

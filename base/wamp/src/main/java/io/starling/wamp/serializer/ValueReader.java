@@ -91,22 +91,32 @@ final class ValueReader {
     return size;
   }
 
-  /** Checks the container just entered, as {@link PayloadReader#checkValues} describes. */
-  static void checkContents(ValueKind container, TokenReader in) {
-    while (in.more()) {
+  /**
+   * Checks that the values of the container just entered can be created, and returns the number of
+   * its elements or pairs.
+   *
+   * @param allowsLongIntegers whether JSON integers can have any length
+   */
+  static int checkContents(ValueKind container, TokenReader in, boolean allowsLongIntegers) {
+    int size = 0;
+    for (; in.more(); size++) {
       if (container == ValueKind.DICT) {
-        key(in);
+        ValueKind key = in.nextKey();
+        if (key != ValueKind.STRING) {
+          key(key, in);
+        }
       }
-      if (in instanceof JsonReader json && json.skipInteger()) {
+      if (allowsLongIntegers && in instanceof JsonReader json && json.skipInteger()) {
         continue;
       }
       ValueKind kind = in.next();
       if (kind == ValueKind.LIST || kind == ValueKind.DICT) {
-        checkContents(kind, in);
+        checkContents(kind, in, allowsLongIntegers);
       } else if (kind == ValueKind.STRING && in.isBinaryText()) {
         base64(in);
       }
     }
+    return size;
   }
 
   /** Reads the elements of the list just entered. */
@@ -144,7 +154,11 @@ final class ValueReader {
   }
 
   static String key(TokenReader in) {
-    ValueKind kind = in.nextKey();
+    return key(in.nextKey(), in);
+  }
+
+  /** Returns the key that was just read. */
+  static String key(ValueKind kind, TokenReader in) {
     return switch (kind) {
       case STRING -> in.string();
       case INTEGER -> Long.toString(in.integer);

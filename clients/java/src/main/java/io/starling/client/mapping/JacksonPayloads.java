@@ -1,5 +1,7 @@
 package io.starling.client.mapping;
 
+import static io.netty.buffer.ByteBufUtil.getBytes;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -15,12 +17,15 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import io.netty.buffer.ByteBufUtil;
+import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
+import com.fasterxml.jackson.dataformat.cbor.CBORParser;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.ValuePayload;
+import io.starling.wamp.serializer.MessagePackInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Type;
@@ -29,19 +34,30 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads objects from the bytes of a payload, and writes objects as such bytes. */
 final class JacksonPayloads {
 
   private static final JsonFactory JSON = new JsonFactory();
-  private static final JsonFactory CBOR = new CBORFactory();
+  private static final JsonFactory CBOR = cbor();
 
   private final ObjectMapper mapper;
 
   private JacksonPayloads(ObjectMapper mapper) {
     this.mapper = mapper;
+  }
+
+  /** By default, Jackson's negative big integers are off by one. The features exist since 2.20. */
+  private static JsonFactory cbor() {
+    Predicate<Enum<?>> isStandard = feature -> feature.name().contains("STANDARD_NEGATIVE_BIGINT");
+    CBORFactory factory = new CBORFactory();
+    Stream.of(CBORGenerator.Feature.values()).filter(isStandard).forEach(factory::enable);
+    Stream.of(CBORParser.Feature.values()).filter(isStandard).forEach(factory::enable);
+    return factory;
   }
 
   static JacksonPayloads of(Optional<ObjectMapper> custom) {
@@ -92,13 +108,7 @@ final class JacksonPayloads {
     }
   }
 
-  /**
-   * Encodes arguments. MessagePack needs each map's size before its entries, which Jackson does not
-   * provide. Such a session gets CBOR, which its serializer transcodes while it sends.
-   */
-  EncodedPayload write(ValuePayload values, SerializerFormat preferred) {
-    SerializerFormat format =
-        preferred == SerializerFormat.JSON ? preferred : SerializerFormat.CBOR;
+  EncodedPayload write(ValuePayload values, SerializerFormat format) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       if (!values.args().isEmpty()) {
@@ -123,8 +133,13 @@ final class JacksonPayloads {
 
   private void append(Object value, SerializerFormat format, ByteArrayOutputStream out)
       throws IOException {
-    JsonFactory factory = format == SerializerFormat.JSON ? JSON : CBOR;
-    try (JsonGenerator generator = new WampGenerator(factory.createGenerator(out), format)) {
+    JsonGenerator encoder =
+        switch (format) {
+          case JSON -> JSON.createGenerator(out);
+          case CBOR -> CBOR.createGenerator(out);
+          case MSGPACK -> new MessagePackGenerator(out);
+        };
+    try (JsonGenerator generator = new WampGenerator(encoder, format)) {
       generator.setCodec(mapper);
       writeContainer(value, generator);
     }
@@ -232,12 +247,13 @@ final class JacksonPayloads {
   }
 
   private JsonParser open(EncodedPayload payload, int index, int length) throws IOException {
-    byte[] bytes = ByteBufUtil.getBytes(payload.buffer(), index, length, false);
+    ByteBuf buffer = payload.buffer();
     JsonParser parser =
         switch (payload.format()) {
-          case JSON -> new WampJsonParser(JSON.createParser(bytes));
-          case CBOR -> CBOR.createParser(bytes);
-          case MSGPACK -> MessagePackTokens.parser(bytes);
+          case JSON ->
+              new WampJsonParser(JSON.createParser(getBytes(buffer, index, length, false)));
+          case CBOR -> CBOR.createParser(getBytes(buffer, index, length, false));
+          case MSGPACK -> new MessagePackParser(new MessagePackInput(buffer, index, length));
         };
     parser.setCodec(mapper);
     return parser;

@@ -8,12 +8,10 @@ import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
-import java.util.AbstractList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.RandomAccess;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +45,7 @@ public final class Mapper {
   private static final int DEPTH_MAX = 64;
 
   private final Optional<ObjectMapper> custom;
-  private final SerializerFormat format;
+  private volatile SerializerFormat format;
   private volatile @Nullable JacksonPayloads jackson;
 
   /**
@@ -58,6 +56,11 @@ public final class Mapper {
   public Mapper(Optional<ObjectMapper> custom, SerializerFormat format) {
     this.custom = custom;
     this.format = format;
+  }
+
+  /** Encodes from now on for a session with this serializer. */
+  public void writeAs(SerializerFormat ofSession) {
+    format = ofSession;
   }
 
   /**
@@ -96,12 +99,6 @@ public final class Mapper {
     return !map.isEmpty() && !(map.keySet().iterator().next() instanceof String);
   }
 
-  /** Returns received arguments together with a copy of their bytes, for {@link #read}. */
-  public List<Object> remember(List<Object> args, Payload payload) {
-    boolean isRelayed = !args.isEmpty() && args.getFirst() instanceof Payload;
-    return HAS_JACKSON && !isRelayed ? new Received(args, payload.onHeap(), this) : args;
-  }
-
   /**
    * Maps one positional argument. If there are only keyword arguments, they are the first argument.
    *
@@ -109,7 +106,7 @@ public final class Mapper {
    * @throws IllegalArgumentException if the argument does not fit the type
    */
   public static @Nullable Object read(List<?> args, Map<String, ?> kwargs, int index, Type type) {
-    return args instanceof Received received
+    return args instanceof ReceivedArguments received
         ? received.mapper.jackson().read(received.payload, index, type)
         : DEFAULT.jackson().read(Payload.of(args, kwargs), index, type);
   }
@@ -121,7 +118,7 @@ public final class Mapper {
    * @throws IllegalArgumentException if the value does not fit the type
    */
   public static @Nullable Object convert(List<?> args, @Nullable Object value, Type type) {
-    Mapper mapper = args instanceof Received received ? received.mapper : DEFAULT;
+    Mapper mapper = args instanceof ReceivedArguments received ? received.mapper : DEFAULT;
     return mapper.jackson().convert(value, type);
   }
 
@@ -160,30 +157,7 @@ public final class Mapper {
   private static void requireJackson() {
     if (!HAS_JACKSON) {
       throw new IllegalStateException(
-          "typed values need jackson-databind, jackson-dataformat-cbor and msgpack-core");
-    }
-  }
-
-  /** Parsed arguments that still have their bytes. */
-  private static final class Received extends AbstractList<Object> implements RandomAccess {
-    private final List<Object> values;
-    private final Payload payload;
-    private final Mapper mapper;
-
-    Received(List<Object> values, Payload payload, Mapper mapper) {
-      this.values = values;
-      this.payload = payload;
-      this.mapper = mapper;
-    }
-
-    @Override
-    public Object get(int index) {
-      return values.get(index);
-    }
-
-    @Override
-    public int size() {
-      return values.size();
+          "typed values need jackson-databind and jackson-dataformat-cbor");
     }
   }
 }
