@@ -164,7 +164,7 @@ public final class JsonSurvey {
       require(!isArgument || !in.more());
       in.finish();
       return this;
-    } catch (Declined | ProtocolViolation _) {
+    } catch (Declined | ProtocolViolation ignored) {
       return null;
     } finally {
       in.end();
