@@ -20,6 +20,7 @@ JAVA_TESTS = [tool for tool in TOOLS.values() if isinstance(tool, JavaTests)]
 # Only other scripts use these files.
 SUPPORTING = {
     'bench': {
+        'JavaClientLoad.java',
         'README.md', 'browser_socket.py', 'cluster_table.py', 'durable_load.py', 'durable_nats.py', 'flags_table.py', 'load.sh', 'load_result.py',
         'local_cluster.py', 'logins.py', 'node.sh', 'pom.xml', 'run.sh', 'sessions_table.py', 'table.py', 'tasks.mjs'},
     'scripts': {
