@@ -164,7 +164,7 @@ def main(options: argparse.Namespace) -> None:
 if __name__ == '__main__':
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument('--records', type=int, nargs='+', default=[2, 200, 5000], help='the payloads; a record has 98 bytes. Small ones come first, because they warm up the code of each request')
+    parser.add_argument('--records', type=int, nargs='+', default=[2, 200, 5000], help='records of 98 bytes per payload; start small, to warm up')
     parser.add_argument('--only', nargs='+', choices=PEERS, default=list(PEERS), help='the paths')
     parser.add_argument('--megabytes', type=float, default=30, help='the volume of each case in each round')
     parser.add_argument('--spaced', action='store_true', help="put spaces after commas and colons, as Python's json module does")
