@@ -123,6 +123,19 @@ class BackupRestoreTest {
   }
 
   @Test
+  void anApplyOrRestoreIsNotAuditedUnderTheNameOfADocument() throws IOException {
+    String shop = "{uri: shop, policies: [{name: mail, uri: mail, durable: true}]}";
+    done("apply " + Files.writeString(folder.resolve("shop.yaml"), shop));
+    done("backup create noon");
+    done("realm delete shop --force");
+    done("backup restore noon");
+
+    assertThat(root.call("starling.audit.read").join().args().toString())
+        .contains("realm.apply", "backup.restore", "object=shop")
+        .doesNotContain("object=mail");
+  }
+
+  @Test
   void aDryRunCreatesNothingAndIsNotAuditedAsARestore() {
     admin("policy.load", Map.of("name", "mail", "uri", "mail", "durable", true));
     done("backup create noon");

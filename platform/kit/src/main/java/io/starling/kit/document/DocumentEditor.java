@@ -136,11 +136,16 @@ public final class DocumentEditor<T> {
    * @param input one document or a list, as values or as text
    */
   public Plan<T> load(@Nullable Object input, Request request) {
-    Plan<T> plan = apply(() -> requireHarmless(plan(input, request, new Findings()), request));
+    Plan<T> plan = loadAsPart(input, request);
     if (request.call() != null) {
       audit(plan, request.call());
     }
     return plan;
+  }
+
+  /** Like {@link #load}, for a call whose audit entry and event are about more than documents. */
+  Plan<T> loadAsPart(@Nullable Object input, Request request) {
+    return apply(() -> requireHarmless(plan(input, request, new Findings()), request));
   }
 
   /** Records the names of the changed keys. Their values can be large, and can contain secrets. */

@@ -152,7 +152,7 @@ final class DocumentSection<T> implements RealmSection {
             run(call, () -> editor.change(Action.DELETE, () -> find(pruned), request));
           }
           if (!loads.isEmpty()) {
-            run(call, () -> editor.load(List.copyOf(loads.values()), request));
+            run(call, () -> editor.loadAsPart(List.copyOf(loads.values()), request));
           }
         });
   }
