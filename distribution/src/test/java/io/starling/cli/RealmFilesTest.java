@@ -166,14 +166,28 @@ class RealmFilesTest extends NodeCommands {
     assertApplies(realms(first, second.formatted(all, "com.sold")));
   }
 
+  private String shopWithTools(int count) throws IOException {
+    return realms(
+        IntStream.range(0, count)
+            .mapToObj(i -> "{procedure: com.p" + i + ", description: " + "x".repeat(4000) + "}")
+            .collect(Collectors.joining(", ", "{uri: shop, tools: [", "]}")));
+  }
+
   @Test
   void documentsThatExceedTheStoreQuotaChangeNothing() throws IOException {
-    String tools =
-        IntStream.range(0, 400)
-            .mapToObj(i -> "{procedure: com.p" + i + ", description: " + "x".repeat(4000) + "}")
-            .collect(Collectors.joining(", "));
+    assertRefused("store-per-realm", shopWithTools(400));
+  }
 
-    assertRefused("store-per-realm", realms("{uri: shop, tools: [" + tools + "]}"));
+  @Test
+  void aRestoreCountsEachDocumentOnce() throws IOException {
+    done("apply", shopWithTools(80)); // Two thirds of the quota.
+    done("backup", "create", "noon", "--no-events");
+    String before = done("export", "shop");
+    done("realm", "delete", "shop");
+
+    done("backup", "restore", "noon");
+
+    assertThat(done("export", "shop")).isEqualTo(before);
   }
 
   @Test

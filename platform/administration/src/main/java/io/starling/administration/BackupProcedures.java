@@ -206,8 +206,11 @@ final class BackupProcedures {
           "events were not restored; to restore them, run 'starling backup load' on a stopped"
               + " node");
     }
-    ApplyPreview restored = call.isPreview() ? preview : new ApplyPreview(context.directory());
-    documents.forEach(document -> items.addAll(document.restore(restored, call)));
+    for (ArchivedDocument document : documents) {
+      // A preview adds up the growth of its documents, and the quota counts the stored ones too.
+      ApplyPreview basis = call.isPreview() ? preview : new ApplyPreview(context.directory());
+      items.addAll(document.restore(basis, call));
+    }
     RealmDifference.record(call, items);
     return context.uploads().first(call.call().session(), items, Pages.limit(call));
   }
