@@ -89,17 +89,36 @@ public final class Backups {
     List<EventArchive.Outcome> outcome = new ArrayList<>();
     Backup.Events events =
         sink -> {
-          outcome.add(archive.write(uris, sink));
-          for (String gap : outcome.getFirst().gaps()) {
+          EventArchive.Outcome written = archive.write(uris, sink);
+          for (String gap : written.gaps()) {
             CombinedArchive.named(Backup.GAPS, sink).write(gap.getBytes(UTF_8));
           }
-          for (Uri realm : uris) {
-            if (store.view().incarnation(realm.text()) != view.incarnation(realm.text())) {
-              throw new IOException("realm " + realm + " was deleted during the backup");
-            }
-          }
+          List<String> warnings = new ArrayList<>(written.warnings());
+          warnings.addAll(deletionsSince(view, uris));
+          outcome.add(new EventArchive.Outcome(written.counts(), warnings, written.gaps()));
         };
     return new WithEvents(create(filename, realms, view, events), outcome.getFirst());
+  }
+
+  /**
+   * Returns a warning for each realm that was deleted.
+   *
+   * @throws IOException if a later realm had its name, because the events could be that realm's
+   */
+  private List<String> deletionsSince(View before, List<Uri> realms) throws IOException {
+    View now = store.view();
+    List<String> warnings = new ArrayList<>();
+    for (Uri realm : realms) {
+      int deletions = now.incarnation(realm.text()) - before.incarnation(realm.text());
+      if (deletions == 1 && now.entries(realm.text()).findAny().isEmpty()) {
+        warnings.add(
+            "realm " + realm + " was deleted during the backup, which may lack its events");
+      } else if (deletions != 0) {
+        throw new IOException(
+            "realm " + realm + " was deleted and created again during the backup");
+      }
+    }
+    return warnings;
   }
 
   private static List<Uri> realmsIn(View view, List<String> names) {

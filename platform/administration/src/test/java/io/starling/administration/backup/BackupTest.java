@@ -199,6 +199,29 @@ class BackupTest {
   }
 
   @Test
+  void aDeletedRealmStopsABackupOnlyIfItsNameIsUsedAgain() throws IOException {
+    Backups backups = new Backups(directory, other, ValueCodec.PLAIN, Instant::now);
+    Transaction create = new Transaction().put(new Key("com.shop", "ticket", "t1"), new byte[9]);
+    EventArchive deleting =
+        (_, _) -> {
+          other.commit(new Transaction().dropRealm("com.shop")).join();
+          return new EventArchive.Outcome(List.of(), List.of());
+        };
+    EventArchive recreating =
+        (realms, sink) -> {
+          EventArchive.Outcome outcome = deleting.write(realms, sink);
+          other.commit(create).join();
+          return outcome;
+        };
+    other.commit(create).join();
+
+    assertThatThrownBy(() -> backups.createWithEvents("a", List.of(), recreating))
+        .hasMessageContaining("com.shop was deleted");
+    assertThat(backups.createWithEvents("b", List.of(), deleting).events().warnings())
+        .containsExactly("realm com.shop was deleted during the backup, which may lack its events");
+  }
+
+  @Test
   void whatCouldNotBeRestoredIsNoBackup() throws IOException {
     Backups backups = new Backups(directory, store, ValueCodec.PLAIN, Instant::now);
     assertThatThrownBy(() -> backups.create("monday", List.of()))
