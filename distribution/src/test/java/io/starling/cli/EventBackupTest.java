@@ -164,7 +164,16 @@ class EventBackupTest {
     try (EventNode a = node("a", "").start()) {
       a.publish(ORDERS, "stored");
     }
-    try (EventNode a = node("a", "events: {space-left: 1024GiB}\n").start()) {
+    String fullDisk = "events: {space-left: 1024GiB}\n";
+    try (EventNode a = node("a", fullDisk).start()) {
+      a.done("backup create small");
+      Files.delete(folder.resolve("a/backups/small"));
+    }
+    try (EventNode a = node("a", "").start()) {
+      a.publish(ORDERS, "x".repeat(600_000));
+      a.publish(ORDERS, "y".repeat(600_000));
+    }
+    try (EventNode a = node("a", fullDisk).start()) {
       CommandRun created = a.run("backup create all");
 
       assertThat(created.code()).isEqualTo(ExitCode.FAILED);

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * An archive whose gaps come from the cluster's {@link DataReport}. An archive notices that a node
  * is missing, but not whether other nodes have replicas of all its data.
  *
- * @param hasRoom is asked before each chunk, and stops the backup if it returns false
+ * @param hasRoom stops a backup with many events if it returns false
  * @param masterRealm has the subjects that hold data of all realms
  */
 record CheckedArchive(
@@ -37,6 +38,9 @@ record CheckedArchive(
 
   private static final Duration CATCH_UP_TIME = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(50);
+
+  /** So few events do not endanger the reserve, and must not cost a node its backups. */
+  private static final int NEGLIGIBLE_BYTES = 1 << 20;
 
   @Override
   public List<String> survey(Uri realm) {
@@ -75,8 +79,9 @@ record CheckedArchive(
   }
 
   private Sink whileThereIsRoom(Sink sink) {
+    AtomicLong bytes = new AtomicLong();
     return chunk -> {
-      if (!hasRoom.getAsBoolean()) {
+      if (bytes.addAndGet(chunk.length) > NEGLIGIBLE_BYTES && !hasRoom.getAsBoolean()) {
         throw new IOException(
             "the backup was stopped and deleted, because the data disk is close to"
                 + " events.space-left; free some space, put store.backups on another disk, or run"
