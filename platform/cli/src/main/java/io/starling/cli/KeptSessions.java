@@ -44,6 +44,10 @@ public final class KeptSessions {
     return OF_SCRIPT.orElse(new KeptSessions(0));
   }
 
+  boolean isOfScript() {
+    return capacity > 0;
+  }
+
   /**
    * Returns the kept session of a login, or else a new one.
    *
@@ -52,7 +56,7 @@ public final class KeptSessions {
   synchronized RequestSession open(List<?> login, Supplier<WampClient> connect) {
     closeIf(_ -> false);
     WampClient kept = idle.remove(login);
-    return new RequestSession(this, login, kept == null ? logIn(connect) : kept, kept != null);
+    return new RequestSession(this, login, kept == null ? logIn(connect) : kept);
   }
 
   /** The kept sessions can be the reason that a limit on sessions or connections is reached. */

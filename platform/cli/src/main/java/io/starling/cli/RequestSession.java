@@ -23,15 +23,13 @@ public final class RequestSession implements AutoCloseable {
   private final KeptSessions sessions;
   private final List<?> login;
   private final WampClient client;
-  private final boolean isReused;
   private final AtomicInteger open = new AtomicInteger();
   private volatile boolean isStale;
 
-  RequestSession(KeptSessions sessions, List<?> login, WampClient client, boolean isReused) {
+  RequestSession(KeptSessions sessions, List<?> login, WampClient client) {
     this.sessions = sessions;
     this.login = login;
     this.client = client;
-    this.isReused = isReused;
   }
 
   /** Calls a procedure. */
@@ -56,13 +54,13 @@ public final class RequestSession implements AutoCloseable {
     return reply.whenComplete((_, _) -> open.decrementAndGet());
   }
 
-  /** Waits out a rate limit that earlier lines have reached. The router did nothing yet. */
+  /** Waits out a rate limit, which a script's earlier lines may have reached in any session. */
   private <T> CompletableFuture<T> paced(Supplier<CompletableFuture<T>> request) {
     return request
         .get()
         .exceptionallyCompose(
             failure ->
-                isReused
+                sessions.isOfScript()
                         && failure instanceof WampException refusal
                         && refusal.uri().equals(WampUris.RATE_LIMITED.text())
                         && refusal.kwargs().containsKey("limit")

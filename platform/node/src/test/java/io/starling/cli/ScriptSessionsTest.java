@@ -237,6 +237,13 @@ class ScriptSessionsTest extends NodeCommands {
   }
 
   @Test
+  void aNewSessionWaitsForTheRateThatEarlierLinesHaveUsed() throws IOException {
+    makeRealm("shop", "limits: {message_rate_per_user: 1, rate_burst: 10ms}");
+
+    assertThat(script("publish a ANN", "publish a ANN --serializer json").err()).isEmpty();
+  }
+
+  @Test
   void aCallThatMayHaveRunIsNotRepeated() {
     AtomicInteger calls = new AtomicInteger();
     try (WampClient callee = WampClient.connect(url(), "realm1").join()) {
