@@ -38,17 +38,27 @@ abstract class BinaryWriter extends TokenWriter {
     beginDict(0);
   }
 
-  /** Puts the head in place of the one byte kept for it, after moving the pairs if it is longer. */
   @Override
   final void closeDict() {
-    int longer = dictHeadLength(openedPairs) - 1;
-    ensure(longer);
-    int from = openedAt + 1;
-    System.arraycopy(bytes, from, bytes, from + longer, length - from);
-    int behind = length + longer;
-    length = openedAt;
-    beginDict(openedPairs);
-    length = behind;
+    replaceHead(openedAt, true, openedPairs);
+  }
+
+  /** Puts a head in place of the one byte kept for it, after moving the entries if it is longer. */
+  final void replaceHead(int position, boolean isDict, int size) {
+    int longer = dictHeadLength(size) - 1; // A list's head has the same length.
+    int end = length + longer;
+    if (longer > 0) {
+      ensure(longer);
+      int from = position + 1;
+      System.arraycopy(bytes, from, bytes, from + longer, length - from);
+    }
+    length = position;
+    if (isDict) {
+      beginDict(size);
+    } else {
+      beginList(size);
+    }
+    length = end;
   }
 
   @Override

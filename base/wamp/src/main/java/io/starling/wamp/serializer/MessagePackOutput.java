@@ -28,20 +28,7 @@ public final class MessagePackOutput {
    * @param size the number of its elements or pairs
    */
   public void end(int position, boolean isDict, int size) {
-    int longer = out.dictHeadLength(size) - 1; // A list's head has the same length.
-    int end = out.length + longer;
-    if (longer > 0) {
-      out.ensure(longer);
-      int from = position + 1;
-      System.arraycopy(out.bytes, from, out.bytes, from + longer, out.length - from);
-    }
-    out.length = position;
-    if (isDict) {
-      out.beginDict(size);
-    } else {
-      out.beginList(size);
-    }
-    out.length = end;
+    out.replaceHead(position, isDict, size);
   }
 
   public void nil() {
