@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Goodbye;
+import io.starling.wamp.message.Invocation;
+import io.starling.wamp.message.InvocationDetails;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Published;
 import io.starling.wamp.message.WampUris;
 import java.time.Duration;
@@ -51,6 +54,31 @@ class ClientCoreCloseTest extends ClientCoreFixture {
 
     assertThat(accepted).isCompletedWithValue(OptionalLong.of(77));
     assertThat(refused.exceptionNow()).isInstanceOf(WampException.class);
+  }
+
+  @Test
+  void newInvocationsAreDeclinedWhileGoodbyeWaits() {
+    ClientCore core = joined();
+    register(core, 8, invocation -> new CompletableFuture<>());
+    Invocation running = new Invocation(1, 8, InvocationDetails.DEFAULT, Payload.EMPTY);
+    connector.last().receive(running);
+    core.verbs().publish(PublishRequest.to("com.t"));
+    core.close("wamp.close.close_realm");
+    loop.run();
+    connector.last().takeSent();
+
+    connector.last().receive(running); // Like a further chunk, it must not be rerouted.
+    connector.last().receive(new Invocation(2, 8, InvocationDetails.DEFAULT, Payload.EMPTY));
+    connector.last().receive(new Published(2, 77));
+    connector.last().receive(new Invocation(3, 8, InvocationDetails.DEFAULT, Payload.EMPTY));
+
+    assertThat(connector.last().takeSent())
+        .satisfiesExactly(
+            first ->
+                assertThat(first)
+                    .extracting("request", "error")
+                    .containsExactly(2L, WampUris.UNAVAILABLE),
+            second -> assertThat(second).isInstanceOf(Goodbye.class));
   }
 
   @Test

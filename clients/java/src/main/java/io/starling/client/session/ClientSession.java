@@ -333,6 +333,7 @@ public final class ClientSession {
       case Abort ignored -> end(new SessionEnd.Left());
       case Published m -> requests.answered(MessageType.PUBLISH, m.request(), m);
       case Error error when error.requestType() == MessageType.PUBLISH -> requests.refused(error);
+      case Invocation invocation when heldGoodbye != null -> invocations.decline(invocation);
       default -> {} // Nothing else concerns a client that is leaving.
     }
     releaseGoodbyeIfAnswered();

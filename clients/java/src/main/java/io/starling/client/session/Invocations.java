@@ -51,16 +51,24 @@ final class Invocations {
         answeredEarly.remove(message.request());
       }
     } else {
-      started(message);
+      OpenInvocation invocation = opened(message);
+      invocation.listener(observer.invoked(invocation, message));
     }
   }
 
-  private void started(Invocation message) {
+  /** Refuses a new invocation, so that the router can offer the call to another callee. */
+  void decline(Invocation message) {
+    if (!open.containsKey(message.request()) && !answeredEarly.contains(message.request())) {
+      fail(opened(message), WampUris.UNAVAILABLE, null, Payload.of("the callee is closing"));
+    }
+  }
+
+  private OpenInvocation opened(Invocation message) {
     OpenInvocation invocation =
         new OpenInvocation(
             message.request(), message.details().receiveProgress(), message.details().progress());
     open.put(message.request(), invocation);
-    invocation.listener(observer.invoked(invocation, message));
+    return invocation;
   }
 
   private void continued(OpenInvocation invocation, Invocation message) {
