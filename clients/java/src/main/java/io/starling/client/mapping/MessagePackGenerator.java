@@ -156,8 +156,12 @@ final class MessagePackGenerator extends GeneratorBase {
   }
 
   @Override
-  public void writeNumber(BigInteger value) throws IOException {
-    value().integer(value);
+  public void writeNumber(@Nullable BigInteger value) throws IOException {
+    if (value == null) {
+      writeNull();
+    } else {
+      value().integer(value);
+    }
   }
 
   @Override

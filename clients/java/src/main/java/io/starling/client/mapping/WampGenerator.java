@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
 /** Writes only what WAMP's data model has, so that peers with any serializer get equal values. */
 final class WampGenerator extends JsonGeneratorDelegate {
@@ -53,7 +54,11 @@ final class WampGenerator extends JsonGeneratorDelegate {
 
   /** WAMP has no decimals, so a value that a double would change is refused. */
   @Override
-  public void writeNumber(BigDecimal value) throws IOException {
+  public void writeNumber(@Nullable BigDecimal value) throws IOException {
+    if (value == null) {
+      writeNull();
+      return;
+    }
     double nearest = value.doubleValue();
     if (value.scale() == 0 && value.precision() < 19) {
       writeNumber(value.longValueExact());
