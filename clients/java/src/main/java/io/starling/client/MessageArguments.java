@@ -3,6 +3,7 @@ package io.starling.client;
 import io.starling.client.mapping.Mapper;
 import io.starling.client.mapping.ReceivedArguments;
 import io.starling.client.transport.OpaquePayloads;
+import io.starling.client.transport.PayloadReader;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import java.util.List;
@@ -17,10 +18,17 @@ record MessageArguments(List<Object> args, Map<String, Object> kwargs) {
    * @throws ProtocolViolation if the payload has a value that cannot be read
    */
   static MessageArguments of(Payload payload, Link link, Mapper mapper) {
-    if (link.reader() instanceof OpaquePayloads relay) {
-      return new MessageArguments(relay.args(payload), relay.kwargs(payload));
+    PayloadReader reader = link.reader();
+    if (reader instanceof OpaquePayloads) {
+      return new MessageArguments(reader.args(payload), reader.kwargs(payload));
     }
-    ReceivedArguments received = new ReceivedArguments(payload, mapper);
-    return new MessageArguments(received, received.keywords());
+    if (mapper.isInUse()) {
+      ReceivedArguments lazy = new ReceivedArguments(payload, mapper);
+      return new MessageArguments(lazy, lazy.keywords());
+    }
+    // This client will need the lists and maps, and parsing them saves a separate check.
+    List<Object> args = reader.args(payload);
+    Map<String, Object> kwargs = reader.kwargs(payload);
+    return new MessageArguments(new ReceivedArguments(payload, mapper, args, kwargs), kwargs);
   }
 }

@@ -33,6 +33,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscriptions and registrations, and the events and invocations that their handlers get. */
 class ClientCoreHandlersTest extends ClientCoreFixture {
@@ -318,8 +320,24 @@ class ClientCoreHandlersTest extends ClientCoreFixture {
   }
 
   @Test
-  void anUnreadablePayloadReachesNoHandler() {
+  void payloadsAreParsedOnArrivalUntilTheClientMapsAnObject() {
     ClientCore core = joined();
+    List<Event> events = new ArrayList<>();
+    subscribe(core, "com.t", 5, events::add);
+
+    connector.last().receive(event(5, "a"));
+    assertThat(events.getFirst().as(String.class)).isEqualTo("a");
+    connector.last().receive(event(5, "b"));
+
+    assertThat(events).extracting(Event::value).containsExactly("a", "b");
+    assertThat(connector.last().parsedPayloads).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anUnreadablePayloadReachesNoHandler(boolean mapsObjects) {
+    ClientCore core = joined();
+    core.mapper().encode(Payload.of(mapsObjects ? SECOND : "plain"));
     List<Object> handled = new ArrayList<>();
     subscribe(core, "com.t", 5, handled::add);
     register(core, 8, handled::add);

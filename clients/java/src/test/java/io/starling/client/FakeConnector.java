@@ -10,7 +10,6 @@ import io.starling.wamp.message.EncodedMessage;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
-import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.message.Welcome;
 import io.starling.wamp.serializer.Serializers;
 import java.io.IOException;
@@ -46,6 +45,7 @@ final class FakeConnector implements Connector {
     final List<Message> sent = new ArrayList<>();
     int flushes;
     boolean writable = true;
+    int parsedPayloads;
     boolean closing;
 
     Connection(TransportListener listener) {
@@ -118,15 +118,14 @@ final class FakeConnector implements Connector {
     }
 
     @Override
-    @SuppressWarnings("unchecked")
     public List<Object> args(Payload payload) {
-      return (List<Object>) ((ValuePayload) payload).args();
+      parsedPayloads++;
+      return new Serializers().of(format()).args(payload);
     }
 
     @Override
-    @SuppressWarnings("unchecked")
     public Map<String, Object> kwargs(Payload payload) {
-      return (Map<String, Object>) ((ValuePayload) payload).kwargs();
+      return new Serializers().of(format()).kwargs(payload);
     }
   }
 }

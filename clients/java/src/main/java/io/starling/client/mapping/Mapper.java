@@ -144,6 +144,11 @@ public final class Mapper {
     return JacksonPayloads.mapOf(value);
   }
 
+  /** Returns whether the client has used any typed value so far. */
+  public boolean isInUse() {
+    return jackson != null;
+  }
+
   private JacksonPayloads jackson() {
     JacksonPayloads present = jackson;
     if (present == null) {

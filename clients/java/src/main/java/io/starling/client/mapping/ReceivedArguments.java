@@ -5,6 +5,7 @@ import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.serializer.ValueBound;
+import java.io.Serializable;
 import java.util.AbstractList;
 import java.util.AbstractMap;
 import java.util.Collections;
@@ -37,6 +38,16 @@ public final class ReceivedArguments extends AbstractList<Object> implements Ran
     this.sizes = reader().checkReadable(payload);
   }
 
+  /** Copies a payload whose arguments are already parsed. */
+  public ReceivedArguments(
+      Payload received, Mapper mapper, List<Object> args, Map<String, Object> kwargs) {
+    this.payload = received.onHeap();
+    this.mapper = mapper;
+    this.sizes = new PayloadReader.Sizes(args.size(), kwargs.size());
+    this.args = args;
+    this.kwargs = kwargs;
+  }
+
   private PayloadReader reader() {
     return new PayloadReader(Serializers.nestingOf(payload.size()));
   }
@@ -67,7 +78,13 @@ public final class ReceivedArguments extends AbstractList<Object> implements Ran
     return kwargs;
   }
 
-  private final class Keywords extends AbstractMap<String, Object> {
+  private final class Keywords extends AbstractMap<String, Object> implements Serializable {
+
+    private static final long serialVersionUID = 1L;
+
+    private Object writeReplace() {
+      return parsedKeywords();
+    }
 
     @Override
     public boolean isEmpty() {

@@ -21,7 +21,9 @@ import io.starling.wamp.message.ResultDetails;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Serializer;
 import io.starling.wamp.serializer.Serializers;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.ObjectOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -174,6 +176,45 @@ class TypedBytesTest {
     assertThat(
             Mapper.read(new ReceivedArguments(payload, mapper(format)), Map.of(), 0, Balance.class))
         .isEqualTo(new Balance(debt));
+  }
+
+  @ParameterizedTest
+  @EnumSource(SerializerFormat.class)
+  void aSerializerCanWriteNullAsABigNumber(SerializerFormat format) {
+    Payload payload = mapper(format).encode(Payload.of(new NullNumbers()));
+
+    assertThat(parsed(payload).args()).hasToString("[[null, null]]");
+  }
+
+  private static final class NullNumbers extends JsonSerializable.Base {
+    @Override
+    public void serialize(JsonGenerator out, SerializerProvider provider) throws IOException {
+      out.writeStartArray();
+      out.writeNumber((BigInteger) null);
+      out.writeNumber((BigDecimal) null);
+      out.writeEndArray();
+    }
+
+    @Override
+    public void serializeWithType(
+        JsonGenerator out, SerializerProvider provider, TypeSerializer type) {}
+  }
+
+  @Test
+  void keywordsAreSerializable() throws IOException {
+    Payload payload = Payload.of(List.of(), Map.of("k", 1L));
+    Map<String, Object> eager = Collections.unmodifiableMap(parsed(payload).kwargs());
+
+    assertThat(serialized(new ReceivedArguments(payload, mapper(SerializerFormat.JSON)).keywords()))
+        .isEqualTo(serialized(eager));
+  }
+
+  private static byte[] serialized(Object value) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+      out.writeObject(value);
+    }
+    return bytes.toByteArray();
   }
 
   @Test
