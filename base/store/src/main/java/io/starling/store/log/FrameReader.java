@@ -12,6 +12,9 @@ final class FrameReader {
 
   private final DiskFile file;
   private final long size;
+  private final ByteBuffer smallBuffer;
+
+  /** The small buffer, or one that a large frame needed. */
   private ByteBuffer buffer;
 
   /** Where in the file the buffer begins. */
@@ -34,9 +37,9 @@ final class FrameReader {
   FrameReader(DiskFile file, long from, int together) throws IOException {
     this.file = file;
     this.size = file.size();
-    this.buffer = ByteBuffer.allocate((int) Math.min(together, Math.max(0, size - from)));
+    this.smallBuffer = ByteBuffer.allocate((int) Math.min(together, Math.max(0, size - from)));
+    this.buffer = smallBuffer.limit(0);
     this.bufferAt = from;
-    this.buffer.limit(0);
   }
 
   /** Returns where the next frame begins, or the one that is bad. */
@@ -48,7 +51,7 @@ final class FrameReader {
   void seek(long position) {
     if (position < bufferAt || position > bufferAt + buffer.limit()) {
       bufferAt = position;
-      buffer.limit(0);
+      buffer = smallBuffer.limit(0);
     }
     at = (int) (position - bufferAt);
   }

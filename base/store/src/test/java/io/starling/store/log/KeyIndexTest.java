@@ -11,6 +11,7 @@ import io.starling.store.log.KeyIndex.SearchKey;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ class KeyIndexTest {
   private final Limited openKeys = new Limited();
   private int opened;
   private int indexed;
+  private long bytesRead;
 
   @Test
   void aRareKeyOpensAsFewFilesInALongJournalAsInAShortOne() throws IOException {
@@ -74,6 +76,26 @@ class KeyIndexTest {
 
       assertThat(index.find(RARE, 1, 1, 1, 1)).hasSize(1);
       assertThat(openKeys.charged).isPositive();
+    }
+  }
+
+  @Test
+  void aLargeEntryDoesNotEnlargeTheReadsOfOlderOnes() throws IOException {
+    Disk disk = counting(Disk.class, new SimulatedDisk(new Random(1)));
+    try (Journal journal = Journal.open(disk, SETTINGS)) {
+      journal.append(entries(1, 100));
+      journal.append(List.of(new JournalEntry(101, 101, new byte[200_000])));
+      KeyIndex.Keys keys =
+          (_, found) -> {
+            found.accept(RARE.hash());
+            return true;
+          };
+      KeyIndex index = new KeyIndex(journal, disk, keys, filters, openKeys);
+      index.find(RARE, 1, 1, 1, 1);
+      bytesRead = 0;
+
+      assertThat(index.find(RARE, 101, 1, 101, 1 << 20)).hasSize(101);
+      assertThat(bytesRead).isLessThan(400_000);
     }
   }
 
@@ -199,7 +221,7 @@ class KeyIndexTest {
 
   /** Only the oldest 20 entries have the rare key. A segment has about 500 entries. */
   private int filesOpened(int entries) throws IOException {
-    Disk disk = counting(new SimulatedDisk(new Random(1)));
+    Disk disk = counting(Disk.class, new SimulatedDisk(new Random(1)));
 
     try (Journal journal = Journal.open(disk, SETTINGS)) {
       KeyIndex index =
@@ -227,18 +249,23 @@ class KeyIndexTest {
     }
   }
 
-  private Disk counting(Disk disk) {
-    return (Disk)
+  /** Counts the opened files of a disk, and the bytes that are read from them. */
+  private <T> T counting(Class<T> type, Object target) {
+    return type.cast(
         Proxy.newProxyInstance(
-            Disk.class.getClassLoader(),
-            new Class<?>[] {Disk.class},
+            type.getClassLoader(),
+            new Class<?>[] {type},
             (_, method, arguments) -> {
               opened += method.getName().equals("open") ? 1 : 0;
+              if (method.getName().equals("read") && arguments[1] instanceof ByteBuffer into) {
+                bytesRead += into.remaining();
+              }
               try {
-                return method.invoke(disk, arguments);
+                Object result = method.invoke(target, arguments);
+                return result instanceof DiskFile ? counting(DiskFile.class, result) : result;
               } catch (InvocationTargetException thrown) {
                 throw thrown.getCause();
               }
-            });
+            }));
   }
 }
