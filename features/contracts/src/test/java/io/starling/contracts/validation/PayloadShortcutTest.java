@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 /** A check gives the same verdict with its shortcut as without it, on a loop and on a worker. */
 @Sweep
 @FullTier
-class ShortcutTest {
+class PayloadShortcutTest {
 
   private static final int SEEDS = 80;
   private static final Uri REALM = Uri.of("shop");
