@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from opentelemetry import trace
 
-from starling_wamp import Client, Event, Gap, Limits, Topic, _events, connect
+from starling_wamp import Client, Event, Gap, Limits, Topic, _events, _threads, connect
 from starling_wamp.testing import Node
 
 COUNT = 120
@@ -161,3 +161,26 @@ async def test_a_handler_that_outlasts_closing_gets_no_further_event(
     release.set()
     await asyncio.to_thread(threads[0].join)
     assert (len(seen), subscription.position) == (4, seen[2].position)
+
+
+async def test_an_event_that_gets_no_thread_fails_once(
+    starling_node: Node, name: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    seen, errors, refusals, worker = [], [], [RuntimeError("can't start new thread")] * 2, _threads._Worker
+
+    def start_worker() -> object:
+        if refusals:
+            raise refusals.pop()
+        return worker()
+
+    async def on_error(error: Exception) -> None:
+        errors.append(error)
+
+    async with connect(starling_node.url, realm='realm1', on_error=on_error) as app:
+        monkeypatch.setattr(_threads, '_Worker', start_worker)
+        await app.subscribe(name, lambda event: seen.append(event.args[0]))
+        async with app.events(name) as received:
+            for number in range(3):
+                await app.publish(Topic(name, exclude_me=False), number)
+                await anext(received)
+    assert (seen, len(errors)) == ([2], 2)

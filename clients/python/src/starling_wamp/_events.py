@@ -86,7 +86,7 @@ class Subscription:
         self._handler: Callable[[Event], Any] = handler
         self._take_turn = None if inspect.iscoroutinefunction(handler) else runtime.host.awaitable(self._handle_waiting)
         self._current: Event | Gap | None = None
-        """The item that a handler has got, and that is still in the backlog."""
+        """The item that is being handled, and that is still in the backlog."""
         self._on_gap = runtime.host.awaitable(on_gap or _log_gap)
         inbox.reader.is_sealed = runtime.is_closing
         runtime.handled_readers.add(inbox.reader)
@@ -120,12 +120,11 @@ class Subscription:
         runtime.host.changed.notify()
 
     async def _handle(self, item: Event | Gap) -> None:
+        self._current = item
         try:
             if isinstance(item, Gap):
-                self._current = item
                 await self._on_gap(item)
             elif self._take_turn is None:
-                self._current = item
                 with _tracing.continued(item.details):
                     await self._handler(item)
             elif unfinished := await self._take_turn():
@@ -145,6 +144,7 @@ class Subscription:
         Whatever needs the event loop ends the turn: a gap, an exception, closing, or an awaitable result.
         """
         reader, deadline = self._inbox.reader, time.monotonic() + TURN
+        self._current = None  # Unsubscribing may have discarded it while the turn waited for a thread.
         while isinstance(event := reader.first(), Event):
             self._current = event
             result = contextvars.copy_context().run(self._call_traced, event)
