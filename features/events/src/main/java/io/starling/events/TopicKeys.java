@@ -11,6 +11,7 @@ import io.starling.store.log.KeyIndex.SearchKey;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.TopicFilters;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -82,26 +83,27 @@ final class TopicKeys implements KeyIndex.Keys {
   List<Numbered> search(
       LocalLog log, @Nullable TopicPattern topics, long from, long to, int most, long bytes)
       throws IOException {
-    SearchKey key = topics == null ? null : of(topics);
-    return key == null ? List.of() : log.search(key, from, to, Math.min(most, EVENTS_MAX), bytes);
+    List<SearchKey> keys = topics == null || hasOneTopic ? List.of() : of(topics);
+    return keys.isEmpty()
+        ? List.of()
+        : log.search(keys, from, to, Math.min(most, EVENTS_MAX), bytes);
   }
 
-  /** Returns a key that all events of a subscription have; null if there is no narrowing one. */
-  private @Nullable SearchKey of(TopicPattern subscription) {
-    if (hasOneTopic) {
-      return null;
-    }
+  /** Returns the narrowing keys that all events of a subscription have, the oldest kind first. */
+  private List<SearchKey> of(TopicPattern subscription) {
     String text = literalPrefix(subscription);
     if (subscription.match() == MatchPolicy.EXACT) {
-      return new SearchKey(hash(text, 0, text.length()), 0);
+      return List.of(new SearchKey(hash(text, 0, text.length()), 0));
     }
+    List<SearchKey> keys = new ArrayList<>();
     int length = prefixes(text, _ -> {});
     if (length > shared) {
-      return new SearchKey(hash(text, 0, length), 0);
+      keys.add(new SearchKey(hash(text, 0, length), 0));
     }
-    return hasLiteralSuffix(subscription) && !sharesSuffix
-        ? new SearchKey(suffix(subscription.uri().text()), WITH_SUFFIX)
-        : null;
+    if (hasLiteralSuffix(subscription) && !sharesSuffix) {
+      keys.add(new SearchKey(suffix(subscription.uri().text()), WITH_SUFFIX));
+    }
+    return keys;
   }
 
   /** Passes on the keys of the indexed prefixes, and returns the length of the longest. */

@@ -109,13 +109,30 @@ class TopicIndexTest {
   @Test
   void aNarrowReaderGetsItsEventsWithoutTheOthers() throws IOException {
     for (Topics topics : NARROW) {
-      assertThat(follow(topics)).isEqualTo(expected(topics));
-      assertThat(given).as("events given for %s", topics).isLessThan(EVENTS / 20);
-      assertThat(search(topics, false)).isEqualTo(expected(topics));
-      assertThat(given).isLessThan(EVENTS / 20);
-      assertThat(search(topics, true)).isEqualTo(expected(topics).reversed());
-      assertThat(given).isLessThan(EVENTS / 20);
+      assertReadWithoutTheOthers(topics);
     }
+  }
+
+  @Test
+  void aPatternWithAPrefixAndALastComponentReadsTheRarerOne() throws IOException {
+    publish(
+        EVENTS,
+        () ->
+            (random.nextInt(100) == 0 ? "com.dev.shed." : "com.dev.hall.")
+                + random.nextInt(50)
+                + (random.nextInt(100) == 0 ? ".leak" : ".temp"));
+
+    assertReadWithoutTheOthers(new Topics(MatchPolicy.WILDCARD, "com.dev.hall..leak"));
+    assertReadWithoutTheOthers(new Topics(MatchPolicy.WILDCARD, "com.dev.shed..temp"));
+  }
+
+  private void assertReadWithoutTheOthers(Topics topics) throws IOException {
+    assertThat(follow(topics)).isEqualTo(expected(topics));
+    assertThat(given).as("events given for %s", topics).isLessThan(EVENTS / 20);
+    assertThat(search(topics, false)).isEqualTo(expected(topics));
+    assertThat(given).isLessThan(EVENTS / 20);
+    assertThat(search(topics, true)).isEqualTo(expected(topics).reversed());
+    assertThat(given).isLessThan(EVENTS / 20);
   }
 
   @Test

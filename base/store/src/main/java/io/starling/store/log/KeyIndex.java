@@ -106,13 +106,15 @@ public final class KeyIndex {
   /**
    * Searches the entries from one number towards another, in either direction.
    *
+   * @param wanted at least one key. Only the first one causes files to be built; in each segment,
+   *     the search follows the rarest one that is indexed.
    * @param bytes ends with the entry that makes them as large as this
-   * @return all entries with the key up to where the search stopped, and the last entry searched,
-   *     whatever its keys; none if the index cannot be used at {@code from}
+   * @return at least the entries with all of the keys up to where the search stopped, and the last
+   *     entry searched, whatever its keys; none if the index cannot be used at {@code from}
    */
-  public List<Numbered> find(SearchKey key, long from, long to, int most, long bytes)
+  public List<Numbered> find(List<SearchKey> wanted, long from, long to, int most, long bytes)
       throws IOException {
-    return new Search(key, from, to, most, bytes).run();
+    return new Search(wanted, from, to, most, bytes).run();
   }
 
   /** Prepares the next full segment ahead of its first use, if there is one. */
@@ -148,7 +150,7 @@ public final class KeyIndex {
 
   private final class Search {
 
-    private final SearchKey key;
+    private final List<SearchKey> wanted;
     private final long from;
     private final long to;
     private final int step;
@@ -160,8 +162,8 @@ public final class KeyIndex {
     /** The number after the last entry that was searched. */
     private long next;
 
-    Search(SearchKey key, long from, long to, int most, long bytes) {
-      this.key = key;
+    Search(List<SearchKey> wanted, long from, long to, int most, long bytes) {
+      this.wanted = wanted;
       this.from = from;
       this.to = to;
       this.step = to < from ? -1 : 1;
@@ -199,16 +201,35 @@ public final class KeyIndex {
         return null;
       }
       int ordinal = Math.toIntExact(next - segment.base());
-      if (journal.isOpen(segment)) {
+      boolean isOpen = journal.isOpen(segment);
+      List<Hit> hits = indexed(segment, isOpen, wanted.getFirst(), ordinal);
+      if (hits == null && !isOpen) {
+        hasBuilt = true;
+        hits = build(segment, wanted.getFirst(), ordinal, step, most - found.size());
+      }
+      for (int i = 1; i < wanted.size() && hits != null && !hits.isEmpty(); i++) {
+        List<Hit> others = indexed(segment, isOpen, wanted.get(i), ordinal);
+        hits = others != null && areRarer(others, hits) ? others : hits;
+      }
+      return hits;
+    }
+
+    private @Nullable List<Hit> indexed(Summary segment, boolean isOpen, SearchKey key, int ordinal)
+        throws IOException {
+      if (isOpen) {
         return fromMemory(segment, key, ordinal, step, most - found.size());
       }
       KeyFilter filter = filters.get(segment.base());
-      if (filter != null && filter.lacks(key)) {
-        return List.of();
-      }
-      List<Hit> hits = fromFile(segment, key, ordinal, step, most - found.size());
-      hasBuilt = hits == null;
-      return hasBuilt ? build(segment, key, ordinal, step, most - found.size()) : hits;
+      return filter != null && filter.lacks(key)
+          ? List.of()
+          : fromFile(segment, key, ordinal, step, most - found.size());
+    }
+
+    /** If both lists were cut at the same length, the rarer hits reach further. */
+    private boolean areRarer(List<Hit> some, List<Hit> others) {
+      return some.size() == others.size()
+          ? (some.getLast().ordinal() - others.getLast().ordinal()) * step > 0
+          : some.size() < others.size();
     }
 
     /** Returns false if the search ends among these hits. */

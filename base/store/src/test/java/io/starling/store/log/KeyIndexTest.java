@@ -69,12 +69,14 @@ class KeyIndexTest {
       journal.append(List.of(new JournalEntry(1, 1, new byte[1])));
       openKeys.limit = 0;
 
-      assertThat(index.find(RARE, 1, 1, 1, 1)).as("the search that measures them").hasSize(1);
-      assertThat(index.find(RARE, 1, 1, 1, 1)).isEmpty();
+      assertThat(index.find(List.of(RARE), 1, 1, 1, 1))
+          .as("the search that measures them")
+          .hasSize(1);
+      assertThat(index.find(List.of(RARE), 1, 1, 1, 1)).isEmpty();
 
       openKeys.limit = Long.MAX_VALUE;
 
-      assertThat(index.find(RARE, 1, 1, 1, 1)).hasSize(1);
+      assertThat(index.find(List.of(RARE), 1, 1, 1, 1)).hasSize(1);
       assertThat(openKeys.charged).isPositive();
     }
   }
@@ -91,10 +93,10 @@ class KeyIndexTest {
             return true;
           };
       KeyIndex index = new KeyIndex(journal, disk, keys, filters, openKeys);
-      index.find(RARE, 1, 1, 1, 1);
+      index.find(List.of(RARE), 1, 1, 1, 1);
       bytesRead = 0;
 
-      assertThat(index.find(RARE, 101, 1, 101, 1 << 20)).hasSize(101);
+      assertThat(index.find(List.of(RARE), 101, 1, 101, 1 << 20)).hasSize(101);
       assertThat(bytesRead).isLessThan(400_000);
     }
   }
@@ -128,8 +130,8 @@ class KeyIndexTest {
     SimulatedDisk disk = withEarlierFiles(1);
     try (Journal journal = Journal.open(disk, SETTINGS)) {
       KeyIndex index = prepared(journal, disk, 1);
-      assertThat(index.find(new SearchKey(7, 0), 1, ENTRIES, 1, 1).getFirst().number())
-          .isEqualTo(7);
+      List<SearchKey> both = List.of(new SearchKey(100, 0), ADDED);
+      assertThat(index.find(both, 1, ENTRIES, 1, 1).getFirst().number()).isEqualTo(100);
       assertThat(indexed).isZero();
 
       assertFindsAddedKey(index);
@@ -205,7 +207,7 @@ class KeyIndexTest {
   private static void assertFindsAddedKey(KeyIndex index) throws IOException {
     List<Long> found = new ArrayList<>(List.of(0L));
     while (found.getLast() < ENTRIES) {
-      List<Numbered> page = index.find(ADDED, found.getLast() + 1, ENTRIES, 100, 1 << 20);
+      List<Numbered> page = index.find(List.of(ADDED), found.getLast() + 1, ENTRIES, 100, 1 << 20);
       assertThat(page).isNotEmpty();
       page.forEach(entry -> found.add(entry.number()));
     }
@@ -239,11 +241,15 @@ class KeyIndexTest {
         index.buildNext();
       }
       for (long id = 21; id < entries; id += 999) {
-        assertThat(index.find(new SearchKey((int) id / 3, 0), 1, entries, 1, 1).getFirst().number())
+        assertThat(
+                index
+                    .find(List.of(new SearchKey((int) id / 3, 0)), 1, entries, 1, 1)
+                    .getFirst()
+                    .number())
             .isEqualTo(id);
       }
       opened = 0;
-      List<Numbered> found = index.find(RARE, entries, 1, 21, 1 << 20);
+      List<Numbered> found = index.find(List.of(RARE), entries, 1, 21, 1 << 20);
       assertThat(found).extracting(Numbered::number).hasSize(20).startsWith(20L).endsWith(1L);
       return opened;
     }

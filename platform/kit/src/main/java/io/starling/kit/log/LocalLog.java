@@ -364,9 +364,10 @@ public final class LocalLog {
   }
 
   /** See {@link KeyIndex#find}. Finds nothing without an {@linkplain LogFiles#index index}. */
-  public List<Numbered> search(KeyIndex.SearchKey key, long from, long to, int countMax, long bytes)
+  public List<Numbered> search(
+      List<KeyIndex.SearchKey> keys, long from, long to, int countMax, long bytes)
       throws IOException {
-    return index == null ? List.of() : index.find(key, from, to, countMax, bytes);
+    return index == null ? List.of() : index.find(keys, from, to, countMax, bytes);
   }
 
   /** Indexes one more full segment, so that the first reader does not have to. */
