@@ -32,6 +32,7 @@ final class TwoNodes implements AutoCloseable {
   private final Queue<Runnable> inTransit = new ArrayDeque<>();
   private final Node a = new Node(1);
   private final Node b = new Node(2);
+  private boolean isCrowded;
 
   TwoNodes() {
     link();
@@ -68,6 +69,11 @@ final class TwoNodes implements AutoCloseable {
       }
     }
     settle();
+  }
+
+  /** Makes the link refuse the messages that may be shed. */
+  void crowd() {
+    isCrowded = true;
   }
 
   void settle() {
@@ -179,6 +185,9 @@ final class TwoNodes implements AutoCloseable {
 
     @Override
     public boolean send(int loop, NodeMessage message, WhenFull whenFull) {
+      if (isCrowded && whenFull == WhenFull.SHED) {
+        return false;
+      }
       if (isReachable()) {
         NodeMessage copy = encoded(message);
         inTransit.add(() -> to.broker.router().loop(loop).receive(to.peer, copy, to.broker.now()));

@@ -299,7 +299,10 @@ final class Inbound {
     return paused != null && !paused.isEmpty();
   }
 
-  /** Routes the paused messages, if there are any. */
+  /**
+   * Routes the paused messages as one batch. A closed connection cannot store the packet id of a
+   * persistent session's QoS 2 message, so that is left for the client to repeat.
+   */
   void resume() {
     List<Paused> due = paused;
     paused = null;
@@ -307,8 +310,16 @@ final class Inbound {
       return;
     }
     session.handle().release(pausedBytes);
-    due.forEach(next -> route(next.message(), next.entry()));
-    acknowledge();
+    for (Paused next : due) {
+      Pending entry = next.entry();
+      if (entry != null) {
+        entry.batch = openBatch();
+      }
+      if (entry == null || entry.unstored == null || session.isConnected()) {
+        route(next.message(), entry);
+      }
+    }
+    endBatch();
     if (isPauseFull) {
       session.releaseInput();
     }
