@@ -41,6 +41,7 @@ class OrderBetweenNodesTest extends AlarmScenarios {
   private static final int FIRST = 1;
   private static final int SECOND = 2;
   private static final int THIRD = 3;
+  private static final int FOURTH = 4;
 
   /** Runs while a queue is delayed. */
   @FunctionalInterface
@@ -66,6 +67,8 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     aNewSubscriptionEndsWithTheCurrentRetainedValue(SECOND);
     aNewSubscriptionEndsWithTheCurrentRetainedValue(Device.EMPTY);
     aReturningDeviceEndsWithTheCurrentRetainedValue();
+    aDeviceEndsWithTheValueOfAWampPublisher(false);
+    aDeviceEndsWithTheValueOfAWampPublisher(true);
     qos1FollowsAnEarlierQos0();
     aNewSubscriptionGetsQos1AfterAnEarlierQos0();
     aBacklogFollowsAnEarlierQos0();
@@ -132,6 +135,26 @@ class OrderBetweenNodesTest extends AlarmScenarios {
             device.subscribe(topic);
           });
     }
+  }
+
+  /** Neither the live event nor the stored message of such a value has MQTT's retain flag. */
+  private void aDeviceEndsWithTheValueOfAWampPublisher(boolean returns) throws Exception {
+    String topic = topic("setting");
+    WampClient publisher = join(origin);
+    PublishRequest value = PublishRequest.to(topic.replace('/', '.')).withRetain();
+    publisher.publish(value.withArgs(FIRST).withAcknowledge()).join();
+    IntConsumer last = lastValue(topic, SECOND);
+    Device sleeper = new Device(other, topic, last);
+    if (returns) {
+      sleeper.subscribe(topic);
+    }
+    sleeper.close();
+    steps.add(
+        () -> {
+          publisher.publish(value.withArgs(SECOND));
+          Thread.sleep(MOMENT);
+          new Device(other, topic, last).subscribe(topic);
+        });
   }
 
   /** The device misses the QoS 0 message, unless that arrives after the subscription. */
@@ -416,6 +439,7 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     device.subscribe("com/value/+");
     Duration waited = Simulation.current().elapsed().minus(start);
     setter.publish("com/value/late", 1, true, THIRD);
+    join(other).publish(PublishRequest.to("com.value.wamp").withArgs(FOURTH).withRetain());
     Thread.sleep(DELAY);
     link.release();
     Thread.sleep(DELAY);
@@ -423,7 +447,8 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     assertSoftly(
         all -> {
           all.assertThat(waited).isLessThan(Duration.ofMillis(100));
-          all.assertThat(received.get("values")).containsExactlyInAnyOrder(FIRST, SECOND, THIRD);
+          all.assertThat(received.get("values"))
+              .containsExactlyInAnyOrder(FIRST, SECOND, THIRD, FOURTH);
         });
   }
 

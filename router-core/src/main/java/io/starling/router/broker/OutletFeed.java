@@ -149,6 +149,7 @@ final class OutletFeed {
         isAcknowledged,
         event.receivers(),
         source,
+        event.retained() != null,
         incarnation);
   }
 }

@@ -113,6 +113,7 @@ public interface Outlet {
    * @param payload borrowed: it may be released when the call has returned
    * @param told what subscribers are told of it
    * @param isAcknowledged whether the publisher or the source system waits for an answer
+   * @param isRetained whether it changes its topic's retained event
    * @param incarnation of the realm in which it was published. The node may already know of a later
    *     one; see {@link ClusterNames}
    */
@@ -126,9 +127,10 @@ public interface Outlet {
       boolean isAcknowledged,
       Receivers receivers,
       Source source,
+      boolean isRetained,
       int incarnation) {
 
-    /** Creates a publication in a realm that was never deleted. */
+    /** Creates a publication that is not retained, in a realm that was never deleted. */
     public Outgoing(
         Uri realm,
         Uri topic,
@@ -139,7 +141,7 @@ public interface Outlet {
         boolean isAcknowledged,
         Receivers receivers,
         Source source) {
-      this(realm, topic, id, session, payload, told, isAcknowledged, receivers, source, 0);
+      this(realm, topic, id, session, payload, told, isAcknowledged, receivers, source, false, 0);
     }
 
     /** Creates a client's publication without receiver lists. */

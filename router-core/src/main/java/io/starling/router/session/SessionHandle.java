@@ -190,13 +190,25 @@ public final class SessionHandle {
    * event has been replaced since, only the session's current role is known to be eligible.
    */
   public Receivers receiversOfRetained(Uri topic, long publication) {
+    KeptEvent event = findRetained(topic, publication);
+    return event != null
+        ? event.receivers()
+        : new Receivers(null, null, null, null, null, Set.of(principal().authrole()));
+  }
+
+  /** Returns whether a topic currently retains a publication. */
+  public boolean isRetained(Uri topic, long publication) {
+    return findRetained(topic, publication) != null;
+  }
+
+  private @Nullable KeptEvent findRetained(Uri topic, long publication) {
     for (RetainedEvents.Change change : session.realm().retained().changes(topic, loop().now())) {
       KeptEvent event = change.event();
       if (event != null && event.id() == publication) {
-        return event.receivers();
+        return event;
       }
     }
-    return new Receivers(null, null, null, null, null, Set.of(principal().authrole()));
+    return null;
   }
 
   /** Returns whether messages of the client still wait for a dynamic authorizer. */

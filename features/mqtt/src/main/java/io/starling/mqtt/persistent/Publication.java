@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation of the realm in which it was published, which may have been deleted since
  * @param id of the publication in the router, or 0
  * @param publisher the publisher's session id in the router, or 0
- * @param mayFollowQos0 see {@link Provenance}
+ * @param followsEvents see {@link Provenance}
  * @param sender not null for a QoS 2 message from a persistent session
  */
 public record Publication(
@@ -21,12 +21,12 @@ public record Publication(
     MqttMessage message,
     Receivers receivers,
     long publisher,
-    boolean mayFollowQos0,
+    boolean followsEvents,
     @Nullable Sender sender) {
 
   /** Returns what is stored with the message. */
   public Provenance provenance() {
-    return Provenance.of(id, receivers).followingQos0(mayFollowQos0);
+    return Provenance.of(id, receivers).followingEvents(followsEvents);
   }
 
   /** Returns what the message counts against limits, in bytes. */

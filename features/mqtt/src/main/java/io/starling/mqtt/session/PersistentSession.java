@@ -111,7 +111,8 @@ final class PersistentSession {
   SendResult deliver(Event event, Delivery delivery, @Nullable SharedFrames frames) {
     MqttMessage message = delivery.message();
     long publication = event.publication();
-    if (late != null && message.retain() && !event.details().retained()) {
+    boolean changesValue = !event.details().retained() && changesValue(message, publication);
+    if (late != null && changesValue) {
       late.reported(publication, delivery);
     }
     if (delivery.qos() == 0) {
@@ -126,12 +127,18 @@ final class PersistentSession {
     } else if (event.details().retained()) {
       enqueue(publication, delivery);
     } else {
-      order().expectLive(publication, message.topic().uri(), message.retain());
+      order().expectLive(publication, message.topic().uri(), changesValue);
       if (isNext(publication)) {
         session.link().execute(this::proceed);
       }
     }
     return SendResult.SENT;
+  }
+
+  /** A WAMP publisher's message lacks the flag, so the router is asked after a SUBSCRIBE. */
+  private boolean changesValue(MqttMessage message, long publication) {
+    return message.retain()
+        || (late != null && session.handle().isRetained(message.topic().uri(), publication));
   }
 
   /** Queues a retained event for this session only. */
@@ -246,7 +253,7 @@ final class PersistentSession {
     if (content.isReplay() || packet.ageMillis() > Qos0Topics.MEMORY.toMillis()) {
       return false;
     }
-    return content.provenance().mayFollowQos0()
+    return content.provenance().followsEvents()
         || (late != null && !packet.isBacklog() && late.needsEvent(content.message()));
   }
 
@@ -266,7 +273,7 @@ final class PersistentSession {
     int packetId = packet.packetId();
     Outbound.Ticket ticket = new Outbound.Ticket(packetId, packet.isDuplicate(), null);
     boolean isObsolete = order != null && !order.arrived(content);
-    if (late != null && !isObsolete && (content.isReplay() || content.message().retain())) {
+    if (late != null && !isObsolete && isValue(content)) {
       late.sent(content);
     }
     if (isObsolete) {
@@ -279,6 +286,11 @@ final class PersistentSession {
     if (order != null) {
       order.sendDue();
     }
+  }
+
+  private boolean isValue(Content content) {
+    return content.isReplay()
+        || changesValue(content.message(), content.provenance().publication());
   }
 
   /** A dynamic authorizer was asked about the filters, and is not asked about each topic. */

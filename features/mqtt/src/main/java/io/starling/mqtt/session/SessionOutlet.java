@@ -123,6 +123,10 @@ public final class SessionOutlet implements Outlet {
       return Taken.LATER;
     }
 
+    // Without its event, a connection cannot see that a WAMP publisher's message is retained.
+    boolean followsEvents =
+        qos0Topics.mayContain(event.realm(), event.topic(), nowMillis)
+            || (event.isRetained() && !message.retain());
     PersistentSession publisher = message.qos() == 2 ? publishers.get(event.session()) : null;
     Publication publication =
         new Publication(
@@ -132,7 +136,7 @@ public final class SessionOutlet implements Outlet {
             message,
             event.receivers(),
             event.session(),
-            qos0Topics.mayContain(event.realm(), event.topic(), nowMillis),
+            followsEvents,
             publisher == null ? null : publisher.senderOf(message));
     int size = publication.size();
     pendingBytes.addAndGet(size);

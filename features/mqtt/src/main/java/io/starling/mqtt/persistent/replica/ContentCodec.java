@@ -45,7 +45,7 @@ final class ContentCodec {
   static void writeAll(ByteBuf out, List<Content> contents) {
     contents.forEach(content -> writeBody(out, content));
     contents.forEach(content -> writeProvenance(out, content.provenance()));
-    contents.forEach(content -> out.writeBoolean(content.provenance().mayFollowQos0()));
+    contents.forEach(content -> out.writeBoolean(content.provenance().followsEvents()));
   }
 
   static List<Content> readAll(ByteBuf in, int count) {
@@ -57,7 +57,7 @@ final class ContentCodec {
       contents.replaceAll(content -> content.with(readProvenance(in)));
     }
     if (in.isReadable()) {
-      contents.replaceAll(each -> each.with(each.provenance().followingQos0(in.readBoolean())));
+      contents.replaceAll(each -> each.with(each.provenance().followingEvents(in.readBoolean())));
     }
     return contents;
   }

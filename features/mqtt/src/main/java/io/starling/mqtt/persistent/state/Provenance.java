@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param publication the publication's id, or 0 if it is unknown
  * @param eligibleRoles null if all roles are eligible
- * @param mayFollowQos0 whether an earlier QoS 0 message on its topic may be on its way
+ * @param followsEvents whether the message must not overtake the earlier events of its node
  */
 public record Provenance(
     long publication,
     @Nullable Set<String> eligibleRoles,
     Set<String> excludedRoles,
-    boolean mayFollowQos0) {
+    boolean followsEvents) {
 
   /** The provenance of a message that was stored without one. */
   public static final Provenance UNKNOWN = of(0, Receivers.ALL);
@@ -32,9 +32,9 @@ public record Provenance(
         publication, receivers.eligibleAuthrole(), excluded == null ? Set.of() : excluded, true);
   }
 
-  /** Returns a copy with another {@link #mayFollowQos0}. */
-  public Provenance followingQos0(boolean mayFollow) {
-    return new Provenance(publication, eligibleRoles, excludedRoles, mayFollow);
+  /** Returns a copy with another {@link #followsEvents}. */
+  public Provenance followingEvents(boolean follows) {
+    return new Provenance(publication, eligibleRoles, excludedRoles, follows);
   }
 
   /** Returns whether a client may receive the message. */

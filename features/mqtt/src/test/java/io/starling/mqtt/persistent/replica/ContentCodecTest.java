@@ -41,6 +41,6 @@ class ContentCodecTest {
     assertThat(read(written.substring(0, written.length() - "0100".length())))
         .as("without the last two flags")
         .extracting(Content::provenance)
-        .containsExactly(first, second.followingQos0(true));
+        .containsExactly(first, second.followingEvents(true));
   }
 }
