@@ -115,6 +115,11 @@ final class PathClaims {
     return table;
   }
 
+  /** Returns whether each API serves all its paths. */
+  boolean isUncontested() {
+    return refused.isEmpty();
+  }
+
   /** Returns the paths that an API does not serve, most often because an older one does. */
   List<Taken> refused(Specification.Key key) {
     return refused.getOrDefault(key, List.of());

@@ -178,7 +178,7 @@ final class Specifications implements DocumentHandler<Specification> {
     }
     Scope scope = scope(first.request());
     List<Specification> added = edits.stream().map(edit -> edit.document().content()).toList();
-    State present = first.isPreview() ? State.of(first.existing()) : state;
+    State present = stateAround(added, first);
     Set<Specification.Key> replaced = new HashSet<>();
     for (Specification api : added) {
       replaced.add(api.key());
@@ -190,6 +190,15 @@ final class Specifications implements DocumentHandler<Specification> {
     }
     refuse(
         added.stream().flatMap(read -> claims.add(read).stream()).map(taken -> taken.told(scope)));
+  }
+
+  /** Omits distant APIs, unless a path is contested: any API can then decide who serves it. */
+  private State stateAround(List<Specification> added, Edit<Specification> edit) {
+    if (!state.claims.isUncontested()) {
+      return edit.isPreview() ? State.of(edit.existing()) : state;
+    }
+    PathRegion region = PathRegion.around(added);
+    return State.of(edit.existing().stream().filter(it -> region.touches(it.content())).toList());
   }
 
   @Override
@@ -216,6 +225,7 @@ final class Specifications implements DocumentHandler<Specification> {
     return present
         .of(read.id(), scope)
         .filter(other -> !other.realm().equals(read.realm()))
+        .filter(PathRegion.around(List.of(read))::touches)
         .filter(other -> !PathClaims.of(List.of(other)).add(read).isEmpty())
         .toList();
   }

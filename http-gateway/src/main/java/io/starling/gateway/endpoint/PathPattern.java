@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 public record PathPattern(List<String> segments, List<String> names, boolean isOpen) {
 
   /** Stands for any one segment; no word of a path has a slash. */
-  static final String ANY = "/";
+  public static final String ANY = "/";
 
   public static final String REST = "[...]";
   private static final int VARIANTS_MAX = 32;

@@ -13,6 +13,8 @@ import io.starling.testing.LongTier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -150,6 +152,35 @@ class PathTableTest {
   private static @Nullable Endpoint conflict(
       PathTable table, Specification added, PathTable.Steps steps) {
     return table.conflict("_", added.places().getFirst(), steps);
+  }
+
+  @Test
+  void anApiOutsideARegionConflictsWithNothingInIt() {
+    Random random = new Random(1);
+    List<Specification> apis = IntStream.range(0, 80).mapToObj(i -> randomApi(i, random)).toList();
+    int outside = 0;
+    for (int i = 0; i < apis.size(); i += 2) {
+      List<Specification> added = apis.subList(i, i + 1 + random.nextInt(2));
+      PathRegion region = PathRegion.around(added);
+      for (Specification other : apis.stream().filter(it -> !region.touches(it)).toList()) {
+        outside++;
+        added.forEach(api -> assertThat(PathClaims.of(List.of(other)).add(api)).isEmpty());
+      }
+    }
+    assertThat(outside).isGreaterThan(300);
+  }
+
+  private static Specification randomApi(int number, Random random) {
+    String base =
+        IntStream.range(0, 1 + random.nextInt(3))
+            .mapToObj(i -> List.of("/a", "/b", "/c", "/:n" + i).get(random.nextInt(4)))
+            .collect(Collectors.joining());
+    return api(
+        "api",
+        "realm" + number,
+        List.of("_", "one.test", "two.test").get(random.nextInt(3)),
+        base + List.of("", "/[...]", "/a").get(random.nextInt(3)),
+        base + "/b/c");
   }
 
   @Test
