@@ -47,6 +47,9 @@ public final class MasterAccess {
   private final Uri master;
   private volatile Supplier<Set<String>> providerGroups = Set::of;
 
+  /** The administrator to try first, so that a change need not examine all users. */
+  private volatile String lastFound = "";
+
   /** Creates the decision for a master realm that has no OpenID providers. */
   public MasterAccess(SecurityDirectory directory, Uri master) {
     this.directory = directory;
@@ -103,19 +106,28 @@ public final class MasterAccess {
             realm, providerGroups.get(), user -> !user.username().equals(username));
   }
 
-  private static boolean hasAdministrator(
+  private boolean hasAdministrator(
       Realm realm, Set<String> providerGroups, Predicate<User> counts) {
-    Stream<Rights> ofUsers =
-        realm.users().stream()
-            .filter(user -> counts.test(user) && canLogIn(realm, user))
-            .map(user -> new Rights(user.username(), Set.of(Roles.ALL)));
-    Stream<Rights> ofOthers =
-        realm
-            .usableSources(Role.ANONYMOUS)
-            .flatMap(source -> externalGroups(realm, source, providerGroups))
-            .distinct()
-            .map(MasterAccess::asMemberOf);
-    return Stream.concat(ofUsers, ofOthers).anyMatch(rights -> mayGrant(realm, rights));
+    Predicate<User> administers =
+        user ->
+            counts.test(user)
+                && canLogIn(realm, user)
+                && mayGrant(realm, new Rights(user.username(), Set.of(Roles.ALL)));
+    if (Stream.ofNullable(realm.user(lastFound)).anyMatch(administers)
+        || hasExternalAdministrator(realm, providerGroups)) {
+      return true;
+    }
+    Optional<User> found = realm.users().stream().filter(administers).findFirst();
+    found.ifPresent(user -> lastFound = user.username());
+    return found.isPresent();
+  }
+
+  private static boolean hasExternalAdministrator(Realm realm, Set<String> providerGroups) {
+    return realm
+        .usableSources(Role.ANONYMOUS)
+        .flatMap(source -> externalGroups(realm, source, providerGroups))
+        .distinct()
+        .anyMatch(group -> mayGrant(realm, asMemberOf(group)));
   }
 
   private static Rights asMemberOf(String group) {
