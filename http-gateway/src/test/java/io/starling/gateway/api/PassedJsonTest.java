@@ -149,6 +149,27 @@ class PassedJsonTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, 1", "9, 7", "32, 8", "33, 9", "20, 16", "500, 17", "40, 60", "5, 200"})
+  void aKeyThatIsRepeatedAnywhereIsFound(int pairs, int keyLength) {
+    for (int changed = 0; changed < keyLength; changed++) {
+      List<String> members = new ArrayList<>();
+      for (int i = 0; i < pairs; i++) {
+        char[] key = "k".repeat(keyLength).toCharArray();
+        key[changed] = (char) (i < 26 ? 'A' + i : 0x100 + i);
+        members.add("\"" + new String(key) + "\":{\"inner\":" + i + "}");
+      }
+      assertThat(surveyed(members)).isNotNull();
+      members.set(pairs - 1, members.get(changed % (pairs - 1)));
+      assertThat(surveyed(members)).isNull();
+    }
+  }
+
+  private static EncodedJson surveyed(List<String> members) {
+    byte[] text = ("{" + String.join(",", members) + "}").getBytes(UTF_8);
+    return PassedJson.ofDocument(text, SecretMask.NONE, _ -> {});
+  }
+
   private void compareResult(Payload result, ByteBuf frame) {
     AtomicLong charged = new AtomicLong();
     EncodedJson fast = PassedJson.ofSoleArgument(result, charged::addAndGet);

@@ -25,19 +25,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonSurvey {
 
-  /** Is told the parts of the input. A size is that of a string's content in the worst format. */
+  /** Is told the parts of the input. */
   public interface Meter {
 
-    void list();
+    void list(int elements);
 
-    void dict();
+    void dict(int pairs);
 
-    void element();
+    /** Counts a key. The position is the number of pairs before it. */
+    void key(int position, int chars);
 
-    /** Counts a pair without its value. The position is the number of pairs before it. */
-    void pair(int position, int keyChars, long keySize);
-
-    void string(int chars, long size);
+    void string(int chars);
 
     void number();
 
@@ -50,6 +48,9 @@ public final class JsonSurvey {
 
   /** Bounds the hashes of the open dicts' keys, which are not charged. */
   private static final int KEYS_MAX = 64 << 10;
+
+  /** Up to this many keys, comparing their hashes is faster than sorting them. */
+  private static final int FEW_KEYS = 32;
 
   /** Other parsers have limits somewhat above these. */
   private static final int LENGTH_MAX = 32 << 20;
@@ -94,15 +95,19 @@ public final class JsonSurvey {
   private int end;
   private long parsedSize;
 
-  /** White space and needless escapes make JSON longer than this. */
-  private long compactLength;
+  /** The UTF-8 bytes of all keys and strings. */
+  private long textLength;
+
+  /** What {@link #textSize} adds to those bytes. */
+  private long textGrowth;
+
+  /** All other bytes of compact JSON, which has no white space and no needless escapes. */
+  private long syntaxLength;
 
   private boolean needsRewriting;
 
-  /** Of the string that was measured last. */
+  /** The UTF-16 units of the string that was measured last. */
   private int chars;
-
-  private long size;
 
   private JsonSurvey(EncodedPayload source, Meter meter) {
     this.source = source;
@@ -134,8 +139,17 @@ public final class JsonSurvey {
     return ValueReader.ELEMENT + parsedSize;
   }
 
+  /**
+   * Returns the size of all keys and strings in the worst format: 2 for an escaped character, and 3
+   * for each UTF-16 unit outside ASCII.
+   */
+  public long textSize() {
+    return textLength + textGrowth;
+  }
+
   /** Returns the value as compact JSON. The payload must not have been released. */
   public byte[] json() {
+    long compactLength = syntaxLength + textLength;
     if (!needsRewriting && compactLength == end - start) {
       return ByteBufUtil.getBytes(source.buffer(), start, end - start, false);
     }
@@ -178,89 +192,101 @@ public final class JsonSurvey {
   }
 
   private void list() {
-    parsedSize += ValueReader.LIST;
-    meter.list();
     int elements = 0;
-    for (; in.more(); elements++) {
-      parsedSize += ValueReader.ELEMENT;
-      meter.element();
-      if (!scanScalar()) {
-        readValue();
-      }
+    for (int at = readEntry(); at != STOP; elements++) {
+      at = nextEntry(value(at));
     }
-    compactLength += 1 + Math.max(1, elements);
+    meter.list(elements);
+    parsedSize += ValueReader.LIST + (long) elements * ValueReader.ELEMENT;
+    syntaxLength += 1 + Math.max(1, elements);
   }
 
   private void dict() {
-    parsedSize += ValueReader.DICT;
-    meter.dict();
     int firstKey = keys;
     long hashBits = 0;
     int pairs = 0;
-    for (; in.more(); pairs++) {
-      if (!scanKey()) {
-        require(in.nextKey() == ValueKind.STRING && in.textLength <= KEY_LENGTH_MAX);
-        measureString();
+    for (int at = readEntry(); at != STOP; pairs++) {
+      at = key(at);
+      long hashBit = 1L << (pushKey() >>> (Long.SIZE - 6));
+      if ((hashBits & hashBit) != 0 && pairs < FEW_KEYS) {
+        requireNewKey(firstKey);
       }
-      hashBits |= 1L << (pushKey() >>> (Long.SIZE - 6));
+      hashBits |= hashBit;
       parsedSize += ValueReader.pair(chars);
       require(meter.admits(chars, lastString));
-      meter.pair(pairs, chars, size);
-      if (!scanScalar()) {
-        readValue();
-      }
+      meter.key(pairs, chars);
+      at = nextEntry(value(at));
     }
-    if (Long.bitCount(hashBits) < pairs) {
+    if (pairs > FEW_KEYS) {
       requireDistinctKeys(firstKey);
     }
     keys = firstKey;
-    compactLength += 1 + Math.max(1, 2L * pairs);
+    meter.dict(pairs);
+    parsedSize += ValueReader.DICT;
+    syntaxLength += 1 + Math.max(1, 4L * pairs);
   }
 
   // ---------------------------------------------------------------------------- with the scanner
 
-  /** Passes a short ASCII key and its colon, or returns false. */
-  private boolean scanKey() {
-    byte[] bytes = in.bytes;
-    int from = in.at;
-    int to = from < scanLimit && bytes[from] == '"' ? JsonScanner.text(bytes, from) : STOP;
-    if (to == STOP || bytes[to] != ':' || bytes[to + 1] <= ' ') {
-      return false;
+  // Each step returns the next index, because passing it through the reader's field is slower.
+
+  /** Returns the start of a container's next entry, or leaves the container and returns STOP. */
+  private int nextEntry(int from) {
+    int next = from < scanLimit && in.bytes[from] == ',' ? tokenAt(from + 1) : STOP;
+    if (next != STOP) {
+      return next;
     }
-    setPlainString(from, to);
-    in.at = to + 1;
-    return true;
+    in.at = from;
+    return readEntry();
   }
 
-  /** Passes a short ASCII string, or a number that cannot be out of range, or returns false. */
-  private boolean scanScalar() {
+  /** Passes at most one space. */
+  private int tokenAt(int from) {
     byte[] bytes = in.bytes;
-    int from = in.at;
-    if (from >= scanLimit) {
-      return false;
+    if (bytes[from] > ' ') {
+      return from;
     }
+    return bytes[from] == ' ' && bytes[from + 1] > ' ' ? from + 1 : STOP;
+  }
+
+  /** Passes a key and its colon. It scans a short ASCII key, and reads any other. */
+  private int key(int from) {
+    byte[] bytes = in.bytes;
+    int to = from < scanLimit && bytes[from] == '"' ? JsonScanner.text(bytes, from) : STOP;
+    int next = to != STOP && bytes[to] == ':' ? tokenAt(to + 1) : STOP;
+    if (next == STOP) {
+      return readKey(from);
+    }
+    setPlainString(from, to);
+    return next;
+  }
+
+  /** Scans a short ASCII string, or a number that cannot be out of range, and reads all else. */
+  private int value(int from) {
+    if (from >= scanLimit) {
+      return readValue(from);
+    }
+    byte[] bytes = in.bytes;
     byte first = bytes[from];
     int to =
         first == '"'
             ? JsonScanner.text(bytes, from)
             : first > '9' ? JsonScanner.literal(bytes, from) : scanNumber(from);
     if (to == STOP) {
-      return false;
+      return readValue(from);
     }
     if (first == '"') {
       setPlainString(from, to);
       string();
     } else {
-      compactLength += to - from;
+      syntaxLength += to - from;
     }
-    in.at = to;
-    return true;
+    return to;
   }
 
   private void setPlainString(int from, int to) {
     chars = to - from - 2;
-    size = chars;
-    compactLength += to - from;
+    textLength += chars;
     in.setText(in.bytes, from + 1, chars);
   }
 
@@ -297,8 +323,12 @@ public final class JsonSurvey {
 
   // ---------------------------------------------------------------------------- with the reader
 
-  private void readValue() {
-    int from = in.at;
+  private int readEntry() {
+    return in.more() ? in.at : STOP;
+  }
+
+  private int readValue(int from) {
+    in.at = from;
     ValueKind kind = in.next();
     switch (kind) {
       case DICT -> dict();
@@ -307,17 +337,18 @@ public final class JsonSurvey {
         measureString();
         string();
       }
-      case NULL, BOOL -> compactLength += in.at - from;
+      case NULL, BOOL -> syntaxLength += in.at - from;
       case INTEGER, FLOAT -> {
         require(
             in.at - from <= NUMBER_LENGTH_MAX
                 && (kind == ValueKind.INTEGER || Double.isFinite(in.real)));
         needsRewriting = needsRewriting || !isWrittenAlike(kind, from);
-        compactLength += in.at - from;
+        syntaxLength += in.at - from;
         number();
       }
       case BIG_INTEGER, BINARY, EXTENSION -> throw new Declined();
     }
+    return in.at;
   }
 
   private boolean isWrittenAlike(ValueKind kind, int from) {
@@ -326,43 +357,42 @@ public final class JsonSurvey {
     return written.equals(new String(in.bytes, from, in.at - from, StandardCharsets.US_ASCII));
   }
 
+  private int readKey(int from) {
+    in.at = from;
+    require(in.nextKey() == ValueKind.STRING && in.textLength <= KEY_LENGTH_MAX);
+    measureString();
+    return in.at;
+  }
+
   private void measureString() {
     chars = in.textLength;
-    size = in.textLength;
-    compactLength += in.textLength + 2;
+    textLength += in.textLength;
     int to = in.textStart + in.textLength;
     int i = JsonStrings.plainEnd(in.text, in.textStart, to);
     while (i < to) {
-      i = JsonStrings.plainEnd(in.text, i + measureSpecial(i), to);
+      byte first = in.text[i];
+      int length = first >= 0 ? 1 : Integer.numberOfLeadingZeros(~first << 24);
+      if (first >= 0) {
+        require(first == '"' || first == '\\' || first == '\n' || first == '\r' || first == '\t');
+        textGrowth++;
+        syntaxLength++;
+      } else {
+        require(!Arrays.equals(in.text, i, i + length, REPLACEMENT, 0, REPLACEMENT.length));
+        int units = length == Utf8.LENGTH_MAX ? 2 : 1;
+        chars += units - length;
+        textGrowth += 3L * units - length;
+      }
+      i = JsonStrings.plainEnd(in.text, i + length, to);
     }
-  }
-
-  /**
-   * Measures an escaped or non-ASCII character, and returns its length. Each UTF-16 unit of the
-   * latter has a size of 3.
-   */
-  private int measureSpecial(int at) {
-    byte first = in.text[at];
-    if (first >= 0) {
-      require(first == '"' || first == '\\' || first == '\n' || first == '\r' || first == '\t');
-      size++;
-      compactLength++;
-      return 1;
-    }
-    int length = Integer.numberOfLeadingZeros(~first << 24);
-    require(!Arrays.equals(in.text, at, at + length, REPLACEMENT, 0, REPLACEMENT.length));
-    int units = length == Utf8.LENGTH_MAX ? 2 : 1;
-    chars += units - length;
-    size += 3L * units - length;
-    return length;
   }
 
   // ---------------------------------------------------------------------------- with both
 
   private void string() {
     parsedSize += ValueReader.TEXT + in.textLength;
+    syntaxLength += 2;
     require(meter.admits(chars, lastString));
-    meter.string(chars, size);
+    meter.string(chars);
   }
 
   private void number() {
@@ -371,23 +401,40 @@ public final class JsonSurvey {
   }
 
   private long pushKey() {
-    long hash = in.textLength * HASH_FACTOR;
-    int i = in.textStart;
-    int left = in.textLength;
-    for (; left >= Long.BYTES; left -= Long.BYTES, i += Long.BYTES) {
-      hash = Long.rotateLeft((hash + Utf8.word(in.text, i)) * HASH_FACTOR, Integer.SIZE);
+    byte[] text = in.text;
+    int from = in.textStart;
+    int length = in.textLength;
+    long hash = length * HASH_FACTOR;
+    if (length < Long.BYTES) {
+      long word =
+          from + Long.BYTES <= text.length
+              ? Utf8.word(text, from)
+              : Utf8.word(Arrays.copyOfRange(text, from, from + Long.BYTES), 0);
+      hash = mix(hash, word & ~(-1L << (length * Byte.SIZE)));
+    } else {
+      // Most keys need no loop, which costs more to enter than to run.
+      int last = from + length - Long.BYTES;
+      hash = mix(mix(hash, Utf8.word(text, from)), Utf8.word(text, last));
+      for (int i = from + Long.BYTES; i < last; i += Long.BYTES) {
+        hash = mix(hash, Utf8.word(text, i));
+      }
     }
-    long last =
-        i + Long.BYTES <= in.text.length
-            ? Utf8.word(in.text, i)
-            : Utf8.word(Arrays.copyOfRange(in.text, i, i + Long.BYTES), 0);
-    hash = (hash + (last & ~(-1L << (left * Byte.SIZE)))) * HASH_FACTOR;
     if (keys == keyHashes.length) {
       require(keys < KEYS_MAX);
       keyHashes = Arrays.copyOf(keyHashes, 2 * keys);
     }
     keyHashes[keys++] = hash;
     return hash;
+  }
+
+  private static long mix(long hash, long word) {
+    return (Long.rotateLeft(hash, Integer.SIZE) + word) * HASH_FACTOR;
+  }
+
+  private void requireNewKey(int firstKey) {
+    for (int i = firstKey; i < keys - 1; i++) {
+      require(keyHashes[i] != keyHashes[keys - 1]);
+    }
   }
 
   /** Different keys with equal hashes only cost the shortcut. */

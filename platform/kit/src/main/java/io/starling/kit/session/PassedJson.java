@@ -50,31 +50,25 @@ public final class PassedJson {
     }
 
     @Override
-    public void list() {
-      read += Sizes.list(0);
+    public void list(int elements) {
+      read += Sizes.list(elements);
+      written += elements * Sizes.NUMBER;
     }
 
     @Override
-    public void dict() {
+    public void dict(int pairs) {
       read += Sizes.object(0);
+      written += 2 * Sizes.NUMBER * pairs;
     }
 
     @Override
-    public void element() {
-      read += Sizes.ELEMENT;
-      written += Sizes.NUMBER;
+    public void key(int position, int chars) {
+      read += Sizes.member(position, chars);
     }
 
     @Override
-    public void pair(int position, int keyChars, long keySize) {
-      read += Sizes.member(position, keyChars);
-      written += 2 * Sizes.NUMBER + keySize;
-    }
-
-    @Override
-    public void string(int chars, long size) {
+    public void string(int chars) {
       read += Sizes.text(chars);
-      written += size;
     }
 
     @Override
@@ -94,7 +88,7 @@ public final class PassedJson {
       return null;
     }
     memory.accept(charges.read);
-    return new EncodedJson(survey.json(), charges.written);
+    return new EncodedJson(survey.json(), charges.written + survey.textSize());
   }
 
   /** Returns a payload's only argument, or null if the caller must parse the payload. */
@@ -105,7 +99,7 @@ public final class PassedJson {
       return null;
     }
     memory.accept(survey.parsedSize());
-    return new EncodedJson(survey.json(), charges.written);
+    return new EncodedJson(survey.json(), charges.written + survey.textSize());
   }
 
   /** Returns a value that WAMP's serializers copy or transcode. */
