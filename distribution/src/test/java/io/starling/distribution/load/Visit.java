@@ -49,10 +49,11 @@ final class Visit implements AutoCloseable {
     return device;
   }
 
+  /** Does not wait for the application, whose publications a stalled node never answers. */
   @Override
   public void close() {
     devices.forEach(Device::close);
-    app.close();
+    var _ = app.leave();
     root.close();
   }
 }
