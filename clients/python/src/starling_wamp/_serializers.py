@@ -20,6 +20,7 @@ SerializerName = Literal['json', 'msgpack', 'cbor']
 UNREADABLE = object()
 """Ends a decoded message in place of a payload that Python cannot represent."""
 
+_BINARY_TYPES = (bytes, bytearray, memoryview)
 _BINARY_MARK = '\0'
 _ESCAPED_BINARY_MARK = '"\\u0000'
 
@@ -82,7 +83,7 @@ class Json(Serializer):
 
     @staticmethod
     def _convert(value: object) -> object:
-        if isinstance(value, bytes | bytearray | memoryview):
+        if isinstance(value, _BINARY_TYPES):
             return _BINARY_MARK + base64.b64encode(value).decode()
         return simplify(value)
 
@@ -165,7 +166,10 @@ def simplify(value: object) -> object:
     if dump := getattr(value, 'model_dump', None):
         return dump(mode='json', by_alias=True)
     if field_names is not None:
-        return {name: getattr(value, name) for name in field_names}
+        fields = {}
+        for name in field_names:  # A comprehension would cost a function call before Python 3.12.
+            fields[name] = getattr(value, name)
+        return fields
     match value:
         case enum.Enum():
             return value.value

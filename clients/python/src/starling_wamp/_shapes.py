@@ -239,13 +239,20 @@ def _union(options: list[Shape]) -> Shape:
 
 
 def _collection(kind: type, item: Shape) -> Shape:
+    unchanged, convert_item = item.unchanged, item.convert
+
     def convert(value: Any) -> Any:
         if not isinstance(value, list):
             raise _expected('array', value)
-        if not item.unchanged.issuperset(map(type, value)):
-            value = [item.convert_at(index, element) for index, element in enumerate(value)]
+        items = []
         try:
-            return kind(value)
+            for element in value:
+                items.append(element if type(element) in unchanged else convert_item(element))
+        except Mismatch as mismatch:
+            mismatch.path.insert(0, len(items))
+            raise
+        try:
+            return items if kind is list else kind(items)
         except TypeError as error:
             raise Mismatch(str(error)) from None
 
@@ -273,19 +280,24 @@ def _mapping(item: Shape) -> Shape:
 
 def _record(make: Callable[..., Any], fields: Mapping[str, Shape], required: Collection[str]) -> Shape:
     """Ignores unknown keys, so that a sender can add a field before its receivers know it."""
-    required_keys = frozenset(required)
     steps = [(name, shape.unchanged, shape.convert_at) for name, shape in fields.items()]
+
+    def refuse_missing(value: dict[str, Any]) -> None:
+        if missing := [name for name in required if name not in value]:
+            raise Mismatch(f'missing {", ".join(missing)}')
 
     def convert(value: Any) -> Any:
         if not isinstance(value, dict):
             raise _expected('object', value)
-        if not value.keys() >= required_keys:
-            raise Mismatch(f'missing {", ".join(name for name in required if name not in value)}')
         converted = {}
-        for name, unchanged, convert_at in steps:
-            if name in value:
-                item = value[name]
-                converted[name] = item if type(item) in unchanged else convert_at(name, item)
+        try:
+            for name, unchanged, convert_at in steps:
+                if name in value:
+                    item = value[name]
+                    converted[name] = item if type(item) in unchanged else convert_at(name, item)
+        finally:  # A missing field is reported before a wrong one.
+            if len(converted) < len(steps):
+                refuse_missing(value)
         try:
             return make(**converted)
         except ValueError as error:  # `__post_init__` has refused the values.
