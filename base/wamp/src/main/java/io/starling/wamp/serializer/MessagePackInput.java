@@ -72,6 +72,11 @@ public final class MessagePackInput {
     return in.string();
   }
 
+  /** Returns the {@link ValueKind#BOOL} that was just read. */
+  public boolean bool() {
+    return in.bool;
+  }
+
   /** Returns the {@link ValueKind#INTEGER} that was just read. */
   public long integer() {
     return in.integer;

@@ -72,6 +72,8 @@ final class MessagePackParser extends ParserBase {
         text = in.string();
         yield JsonToken.VALUE_STRING;
       }
+      case NULL -> JsonToken.VALUE_NULL;
+      case BOOL -> in.bool() ? JsonToken.VALUE_TRUE : JsonToken.VALUE_FALSE;
       case INTEGER -> integer(in.integer());
       case FLOAT -> {
         _numberDouble = in.real();
@@ -94,9 +96,6 @@ final class MessagePackParser extends ParserBase {
     if (value instanceof String string) { // A timestamp.
       text = string;
       return JsonToken.VALUE_STRING;
-    }
-    if (value instanceof Boolean bool) {
-      return bool ? JsonToken.VALUE_TRUE : JsonToken.VALUE_FALSE;
     }
     if (value instanceof BigInteger big) {
       _numberBigInt = big;
