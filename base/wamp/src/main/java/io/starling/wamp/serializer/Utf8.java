@@ -31,6 +31,16 @@ final class Utf8 {
 
   /** Returns the index of the first byte that is not part of well-formed UTF-8, or {@code to}. */
   static int validEnd(byte[] bytes, int from, int to) {
+    // Keys and most other strings are short and ASCII, and a loop costs more to enter than this.
+    if (to - from <= 2 * Long.BYTES && from + 2 * Long.BYTES <= bytes.length) {
+      int ascii = asciiBytes(word(bytes, from));
+      if (ascii == Long.BYTES) {
+        ascii += asciiBytes(word(bytes, from + Long.BYTES));
+      }
+      if (ascii >= to - from) {
+        return to;
+      }
+    }
     int i = from;
     while (i < to) {
       if (bytes[i] >= 0) {
@@ -49,6 +59,11 @@ final class Utf8 {
       i += length;
     }
     return to;
+  }
+
+  /** Returns how many ASCII bytes a word starts with. */
+  private static int asciiBytes(long word) {
+    return Long.numberOfTrailingZeros(word & HIGH_BITS) >>> 3;
   }
 
   private static int asciiEnd(byte[] bytes, int from, int to) {
