@@ -23,6 +23,19 @@ class Utf8Test {
   }
 
   @Test
+  void bytesAroundAShortRangeDoNotCount() {
+    Seeds.run(
+        20_000,
+        random -> {
+          byte[] bytes = bytes(random);
+          int from = random.nextInt(bytes.length + 1);
+          int to = Math.min(bytes.length, from + random.nextInt(20));
+          assertThat(Utf8.validEnd(bytes, from, to))
+              .isEqualTo(from + validEnd(Arrays.copyOfRange(bytes, from, to)));
+        });
+  }
+
+  @Test
   void everyPairOfHighBytesEndsWhereTheJdksDecoderEnds() {
     byte[] text = "é€ñandú日本語é€aaaaaaaaaaaa".getBytes(StandardCharsets.UTF_8);
     for (int at : new int[] {0, 2, 6, 7, 15}) {
