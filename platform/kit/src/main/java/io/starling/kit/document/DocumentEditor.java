@@ -420,11 +420,17 @@ public final class DocumentEditor<T> {
 
   private void checkPrecondition(Edit<T> edit) {
     AdminCall call = edit.call();
-    if (call != null) {
-      String name = kind.nameOf(edit.document().id());
-      boolean exists =
-          edit.before() != null || store.findDisabled(edit.document().realm(), name) != null;
-      Precondition.check(call, kind.noun(), name, exists);
+    if (call == null) {
+      return;
+    }
+    String name = kind.nameOf(edit.document().id());
+    boolean isDisabled =
+        edit.before() == null && store.findDisabled(edit.document().realm(), name) != null;
+    if (isDisabled && call.flagKeyword(Precondition.ONLY_NEW.name())) {
+      // No list has it, so a caller that edits what it has listed can only repair it by adding.
+      edit.discards("the stored " + kind.noun() + " " + name + ", which cannot run", () -> {});
+    } else {
+      Precondition.check(call, kind.noun(), name, isDisabled || edit.before() != null);
     }
   }
 
