@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.client.ConnectionException;
+import io.starling.simulator.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 
 /** The scenarios of {@link FirstStartTest}. */
 public final class FirstStart implements Callable<Void> {
@@ -31,6 +34,7 @@ public final class FirstStart implements Callable<Void> {
       case "wiped" -> emptyNodesWaitForTheirData(false);
       case "reinstalled" -> emptyNodesWaitForTheirData(true);
       case "interrupted" -> interrupted();
+      case "together" -> together();
       case "override" -> override();
       case "count" -> count();
       default -> throw new IllegalArgumentException(scenario);
@@ -81,6 +85,24 @@ public final class FirstStart implements Callable<Void> {
     StoredItems items = new StoredItems(fleet.cluster, EnumSet.of(ItemKind.STORE));
     items.writeAt(kept);
     assertThat(items.missing(lost)).isEmpty();
+  }
+
+  private void together() throws Exception {
+    Duration begin = Simulation.current().elapsed();
+    List<CompletableFuture<Host>> starts = new ArrayList<>();
+    for (int number = 0; number < 3; number++) {
+      Host host = Host.member(folder, number, 0, 1, 2);
+      starts.add(
+          CompletableFuture.supplyAsync(() -> fleet.start(host), Thread::startVirtualThread));
+      Thread.sleep(Duration.ofMillis(500));
+    }
+
+    assertThat(starts).noneMatch(start -> start.join().node().isWaiting());
+    assertThat(Simulation.current().elapsed().minus(begin)).isLessThan(Duration.ofSeconds(4));
+    awaitAll();
+    StoredItems items = new StoredItems(fleet.cluster, EnumSet.of(ItemKind.STORE));
+    items.writeAt(fleet.hosts.getFirst());
+    assertThat(items.missing(fleet.hosts.getLast())).isEmpty();
   }
 
   private void override() throws Exception {

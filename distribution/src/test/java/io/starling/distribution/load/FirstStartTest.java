@@ -28,6 +28,11 @@ class FirstStartTest {
   }
 
   @Test
+  void nodesThatStartTogetherServeClientsWithinSeconds() {
+    run("together");
+  }
+
+  @Test
   void theOverrideStartsAClusterWithoutTheOthersAndIsNeededOnce() {
     run("override");
   }

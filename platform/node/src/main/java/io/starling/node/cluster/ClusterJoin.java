@@ -54,13 +54,6 @@ public final class ClusterJoin {
     try {
       long begin = System.nanoTime();
       boolean isComplete = cluster.awaitMembers(progress);
-      boolean hasJoined = gate.hasJoined() || existing.isReached();
-      // Nodes that start together link a moment apart.
-      while (!hasJoined && isComplete && System.nanoTime() - begin < limit.toNanos()) {
-        needsTime.run();
-        Thread.sleep(PAUSE);
-        hasJoined = existing.isReached();
-      }
       if (exclusion.isDone()) {
         throw new NodeException(exclusion.join());
       }
@@ -71,12 +64,16 @@ public final class ClusterJoin {
           throw new NodeException(refused);
         }
       }
+      boolean hasJoined = gate.hasJoined() || existing.isReached();
       if (hasJoined) {
         ensureLoginSecret();
       } else if (!gate.isOpen()) {
         administration.durable().declareProvisionally();
       }
       declare();
+      if (!hasJoined && isComplete) {
+        hasJoined = awaitOthers(begin, needsTime);
+      }
       cluster.awaitRoutes(progress);
       if (!hasJoined) {
         keepWaiting();
@@ -92,6 +89,22 @@ public final class ClusterJoin {
       Thread.currentThread().interrupt();
       throw new NodeException("interrupted while waiting for other nodes", e);
     }
+  }
+
+  /**
+   * Waits for nodes that start together with this one, and returns whether it has joined them. They
+   * ask each other in the master realm, so an empty cluster must declare its realms first.
+   */
+  private boolean awaitOthers(long beginNanos, Runnable needsTime) throws InterruptedException {
+    while (System.nanoTime() - beginNanos < limit.toNanos()) {
+      needsTime.run();
+      Thread.sleep(PAUSE);
+      if (existing.isReached()) {
+        ensureLoginSecret();
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Joins a cluster that was reached after the start, and returns whether the node has joined. */
