@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,8 @@ public final class FirstStart implements Callable<Void> {
       case "reinstalled" -> emptyNodesWaitForTheirData(true);
       case "interrupted" -> interrupted();
       case "together" -> together();
+      case "founder" -> founder();
+      case "edited" -> edited();
       case "override" -> override();
       case "count" -> count();
       default -> throw new IllegalArgumentException(scenario);
@@ -88,21 +91,57 @@ public final class FirstStart implements Callable<Void> {
   }
 
   private void together() throws Exception {
-    Duration begin = Simulation.current().elapsed();
-    List<CompletableFuture<Host>> starts = new ArrayList<>();
-    for (int number = 0; number < 3; number++) {
-      Host host = Host.member(folder, number, 0, 1, 2);
-      starts.add(
-          CompletableFuture.supplyAsync(() -> fleet.start(host), Thread::startVirtualThread));
-      Thread.sleep(Duration.ofMillis(500));
-    }
+    assertThatAllServeSoon(ofThree(0), ofThree(1), ofThree(2));
 
-    assertThat(starts).noneMatch(start -> start.join().node().isWaiting());
-    assertThat(Simulation.current().elapsed().minus(begin)).isLessThan(Duration.ofSeconds(4));
-    awaitAll();
     StoredItems items = new StoredItems(fleet.cluster, EnumSet.of(ItemKind.STORE));
     items.writeAt(fleet.hosts.getFirst());
     assertThat(items.missing(fleet.hosts.getLast())).isEmpty();
+  }
+
+  /** With a durable history, the first node is ready only after the others have started. */
+  private void founder() throws Exception {
+    String shop = "{uri: shop, event_history: [{uri: com.orders, durable: true}]}";
+    Duration begin = Simulation.current().elapsed();
+
+    startTogether(
+        ofThree(0).withRealm(shop).configure("node.bootstrap=true"),
+        ofThree(1).withRealm(shop).configure("node.bootstrap=false"),
+        ofThree(2).withRealm(shop).configure("node.bootstrap=false"));
+
+    awaitAll();
+    assertThat(Simulation.current().elapsed().minus(begin)).isLessThan(Duration.ofSeconds(8));
+  }
+
+  /** One node grows to three, and the two new ones link to each other first. */
+  private void edited() throws Exception {
+    String before = "{uri: shop, description: before}";
+    String after = "{uri: shop, description: after}";
+    Host first = fleet.start(ofThree(0).withRealm(before).configure("node.bootstrap=true"));
+    fleet.awaitReady(first);
+    fleet.kill(first);
+
+    assertThatAllServeSoon(
+        ofThree(1).withRealm(after), ofThree(2).withRealm(after), first.withRealm(after));
+
+    Map<?, ?> shop = (Map<?, ?>) fleet.call(first, "realm.get", "shop");
+    assertThat(shop.get("description")).isEqualTo("after");
+  }
+
+  private void assertThatAllServeSoon(Host... hosts) throws InterruptedException {
+    Duration begin = Simulation.current().elapsed();
+    startTogether(hosts);
+    assertThat(hosts).noneMatch(host -> host.node().isWaiting());
+    assertThat(Simulation.current().elapsed().minus(begin)).isLessThan(Duration.ofSeconds(5));
+    awaitAll();
+  }
+
+  private void startTogether(Host... hosts) throws InterruptedException {
+    List<CompletableFuture<?>> starts = new ArrayList<>();
+    for (Host host : hosts) {
+      starts.add(CompletableFuture.runAsync(() -> fleet.start(host), Thread::startVirtualThread));
+      Thread.sleep(Duration.ofSeconds(1));
+    }
+    starts.forEach(CompletableFuture::join);
   }
 
   private void override() throws Exception {
@@ -131,7 +170,11 @@ public final class FirstStart implements Callable<Void> {
   }
 
   private Host startOfThree(int number) throws IOException {
-    return fleet.start(Host.member(folder, number, 0, 1, 2));
+    return fleet.start(ofThree(number));
+  }
+
+  private Host ofThree(int number) throws IOException {
+    return Host.member(folder, number, 0, 1, 2);
   }
 
   private void assertThatAllWaitFor(String text) throws InterruptedException {

@@ -33,6 +33,16 @@ class FirstStartTest {
   }
 
   @Test
+  void nodesThatOnlyJoinDoNotDelayTheFirstNode() {
+    run("founder");
+  }
+
+  @Test
+  void emptyNodesThatStartFirstDoNotHideAnEditOfTheFile() {
+    run("edited");
+  }
+
+  @Test
   void theOverrideStartsAClusterWithoutTheOthersAndIsNeededOnce() {
     run("override");
   }

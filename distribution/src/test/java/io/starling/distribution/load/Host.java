@@ -74,6 +74,7 @@ final class Host {
   private final String clusterSettings;
   private final Map<String, String> nodeSettings = new TreeMap<>();
   private List<String> limits = List.of();
+  private String realmEntry = "";
   private EffectiveConfiguration configuration;
   private Node node;
   private SimulatedProcess process;
@@ -103,6 +104,12 @@ final class Host {
     nodeSettings.put(setting.split(":")[0], ", " + setting);
     configuration = parse(clusterSettings);
     return this;
+  }
+
+  /** Declares a realm, as a YAML mapping, beside the master realm at all later starts. */
+  Host withRealm(String realm) throws IOException {
+    realmEntry = "  - " + realm;
+    return configure();
   }
 
   /** Applies settings, as {@code key=value}, at all later starts. */
@@ -150,7 +157,8 @@ final class Host {
   private EffectiveConfiguration parse(String cluster, String... settings) throws IOException {
     String text =
         CONFIGURATION.formatted(
-            name, data, String.join("", nodeSettings.values()), loops(), port, cluster);
+                name, data, String.join("", nodeSettings.values()), loops(), port, cluster)
+            + realmEntry;
     List<String> all = Stream.concat(limits.stream(), Stream.of(settings)).toList();
     String key = text + all;
     if (!PARSED.containsKey(key)) {

@@ -9,6 +9,7 @@ import io.starling.store.StoreException;
 import io.starling.wamp.text.DurationText;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,8 +53,13 @@ public final class ClusterJoin {
   public void run(CompletableFuture<String> exclusion, Runnable needsTime) {
     Consumer<String> progress = awaited -> stillWaits(awaited, needsTime);
     try {
-      long begin = System.nanoTime();
+      long end = System.nanoTime() + limit.toNanos();
       boolean isComplete = cluster.awaitMembers(progress);
+      // Nodes that start together link a moment apart, and a late one may bring the realms.
+      boolean mayFound = isComplete && !gate.hasJoined() && existing.needsAgreement();
+      if (mayFound) {
+        await(() -> existing.hasFetchedAll() || existing.isReached(), end, needsTime);
+      }
       if (exclusion.isDone()) {
         throw new NodeException(exclusion.join());
       }
@@ -71,8 +77,10 @@ public final class ClusterJoin {
         administration.durable().declareProvisionally();
       }
       declare();
-      if (!hasJoined && isComplete) {
-        hasJoined = awaitOthers(begin, needsTime);
+      // Empty nodes agree in the master realm, which exists only now.
+      if (mayFound && !hasJoined && await(existing::isReached, end, needsTime)) {
+        hasJoined = true;
+        ensureLoginSecret();
       }
       cluster.awaitRoutes(progress);
       if (!hasJoined) {
@@ -91,20 +99,16 @@ public final class ClusterJoin {
     }
   }
 
-  /**
-   * Waits for nodes that start together with this one, and returns whether it has joined them. They
-   * ask each other in the master realm, so an empty cluster must declare its realms first.
-   */
-  private boolean awaitOthers(long beginNanos, Runnable needsTime) throws InterruptedException {
-    while (System.nanoTime() - beginNanos < limit.toNanos()) {
+  private static boolean await(BooleanSupplier condition, long endNanos, Runnable needsTime)
+      throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - endNanos >= 0) {
+        return false;
+      }
       needsTime.run();
       Thread.sleep(PAUSE);
-      if (existing.isReached()) {
-        ensureLoginSecret();
-        return true;
-      }
     }
-    return false;
+    return true;
   }
 
   /** Joins a cluster that was reached after the start, and returns whether the node has joined. */

@@ -75,6 +75,16 @@ final class ExistingCluster {
     }
   }
 
+  /** Returns whether this node starts a cluster only together with all others. */
+  boolean needsAgreement() {
+    return settings.bootstrap() == null;
+  }
+
+  /** Returns whether this node itself misses no node. The others may still miss one. */
+  boolean hasFetchedAll() {
+    return missing().isEmpty();
+  }
+
   private boolean isAloneAndListed() {
     return !cluster.joinsOnlyOthers() && otherMembers().stream().noneMatch(ClusterMember::up);
   }
