@@ -17,6 +17,8 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.lang.management.ManagementFactory;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -100,32 +102,42 @@ class AllocationTest {
         });
   }
 
+  /**
+   * Hashes are of identities, so in about one JVM of a hundred a few decisions share two places and
+   * evict each other. The test therefore counts misses and measures hits separately.
+   */
   @Test
   void decisionsThatAreRemembered() {
-    Permissions permissions = new Permissions(Uri.of("realm1"), new RightsToShortUris());
+    RightsToShortUris rights = new RightsToShortUris();
+    Permissions permissions = new Permissions(Uri.of("realm1"), rights);
     Uri[] uris = new Uri[100];
     for (int i = 0; i < uris.length; i++) {
       uris[i] = Uri.of("com." + "xx".repeat(i + 1)); // Longer URIs are not remembered.
     }
     Principal.Rights subject = Principal.Rights.ANONYMOUS;
-    // Hashes are of identities: where three decisions want the same two places, the table grows.
     for (int round = 0; round < 1000; round++) {
+      rights.asked.clear();
       for (Uri uri : uris) {
         permissions.refusal(subject, Action.CALL, uri, MatchPolicy.EXACT);
       }
     }
+    assertThat(rights.asked).as("misses after the table has grown").hasSizeLessThan(10);
 
     int[] next = {0};
+    int roundsPerUri = ROUNDS / uris.length;
     assertAllocatesNothing(
-        () ->
-            permissions.refusal(
-                subject, Action.CALL, uris[next[0]++ % uris.length], MatchPolicy.EXACT));
+        () -> {
+          Uri uri = uris[next[0]++ / roundsPerUri % uris.length];
+          permissions.refusal(subject, Action.CALL, uri, MatchPolicy.EXACT);
+        });
     assertThat(permissions.refusal(subject, Action.CALL, uris[0], MatchPolicy.EXACT)).isNull();
     assertThat(permissions.refusal(subject, Action.CALL, uris[99], MatchPolicy.EXACT))
         .isEqualTo(WampUris.NOT_AUTHORIZED);
   }
 
   private static final class RightsToShortUris implements RealmRights {
+
+    private final Set<Uri> asked = new HashSet<>();
 
     @Override
     public long version() {
@@ -139,6 +151,7 @@ class AllocationTest {
 
     @Override
     public boolean allow(Principal.Rights rights, Action action, Uri uri, MatchPolicy match) {
+      asked.add(uri);
       return uri.length() < 100;
     }
   }
