@@ -8,7 +8,7 @@ from runner.long.step import Prerequisite, Step
 from runner.script import PYTHON
 from runner.tool import ROOT
 
-LAST_RELEASE = 'fb73ffd6'
+LAST_RELEASE = '6de60fab'
 """The first eight digits of its commit, which dev/run compatibility uses as a folder name."""
 TREE = 'distribution/target/starling'
 RELEASED_TREE = f'target/compatibility/{LAST_RELEASE}/{TREE}'

@@ -43,7 +43,7 @@ record Hello(
   record Versions(int min, int max) {
 
     /** What this program speaks. */
-    static final Versions OURS = new Versions(11, Capability.CURRENT_PROTOCOL);
+    static final Versions OURS = new Versions(12, Capability.CURRENT_PROTOCOL);
 
     boolean has(Capability capability) {
       return capability.isIn(max);

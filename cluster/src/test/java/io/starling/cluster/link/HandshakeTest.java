@@ -226,15 +226,15 @@ class HandshakeTest {
   }
 
   @Test
-  void aNodeOfProtocol10IsRefused() {
-    End dialer = dialer(Hellos.speaking(new Versions(1, 10), A), "secret");
+  void aNodeOfProtocol11IsRefused() {
+    End dialer = dialer(Hellos.speaking(new Versions(10, 11), A), "secret");
     End acceptor = acceptor(B, "secret");
 
     talk(dialer, acceptor);
 
     assertThat(acceptor.text())
         .isEqualTo(
-            "a speaks versions 1 to 10 of the protocol, but this node speaks 11 to 12; upgrade a");
+            "a speaks versions 10 to 11 of the protocol, but this node speaks 12; upgrade a");
   }
 
   @Test
