@@ -191,7 +191,6 @@
             </goals>
             <configuration>
               <includes>
-                <include>io/starling/node/AskedReport.class</include>
                 <include>io/starling/node/NodeInternals.class</include>
                 <include>io/starling/node/admin/MonitoringInternals.class</include>
                 <include>io/starling/node/testing/*.class</include>

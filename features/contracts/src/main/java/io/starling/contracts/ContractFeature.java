@@ -72,8 +72,6 @@ final class ContractFeature implements Feature {
     this.validator = new ContractValidator(node.messaging().budget(), settings.checkMax());
     this.descriptions = new WrittenDescriptions(validator);
     this.violations = new ViolationReports(validator, node.reports());
-    // In cluster protocol 11, a peer may raise an alarm if this report is missing.
-    node.reports().add("contract.support", _ -> Map.of());
     this.tools = new DocumentStore<>(new ToolKind(), node.realms().documents(), this::changed);
     this.contracts =
         new DocumentStore<>(

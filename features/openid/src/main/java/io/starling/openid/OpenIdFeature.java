@@ -95,8 +95,6 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
             node.credentials().tickets().revoked(),
             providers::settings);
     this.failureReport = node.reports().add("openid.failures", _ -> failuresAndRefusals());
-    // In cluster protocol 11, a peer may delete all logins if this report is missing.
-    node.reports().add("openid.confirm", _ -> true);
     this.validity =
         new LoginValidity(
             table, node.realms().directory(), providers::settings, settings.remember(), clock);

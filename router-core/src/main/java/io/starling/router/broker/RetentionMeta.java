@@ -11,7 +11,6 @@ import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.BuiltInProcedure;
-import io.starling.router.protocol.NodeRequest.CanResetRevisions;
 import io.starling.router.protocol.NodeRequest.ClearRetained;
 import io.starling.router.realm.Rules;
 import io.starling.router.realm.Visibility;
@@ -43,7 +42,6 @@ final class RetentionMeta {
         BuiltInProcedure.RETAINED_CLEAR,
         Signature.of(Argument.TEXT).optionally(Argument.DICT).onlyKeywords(),
         call -> clear(call, procedures));
-    procedures.serve(CanResetRevisions.class, (_, _, reply) -> reply.accept(true));
     procedures.serve(ClearRetained.class, this::clearUpTo);
     procedures.add(
         BuiltInProcedure.RETAINED_LIST,

@@ -155,10 +155,6 @@ public sealed interface NodeRequest<R> {
     public record Written(@Nullable Long stamp) {}
   }
 
-  /** Protocol 11 requires an answer: a node that asks this refuses the reset without one. */
-  @Declared("starling.nodes.can_reset_revisions")
-  record CanResetRevisions() implements NodeRequest<Boolean> {}
-
   /** A subscription, and the session that reads its history. */
   record Viewer(
       long subscription,
