@@ -245,16 +245,6 @@ public final class AdminCall {
     throw wrong(index, "a dict");
   }
 
-  /** Returns a list of dicts; empty without the keyword. */
-  List<Map<String, @Nullable Object>> dictsKeyword(String name) {
-    return switch (call.kwargs().get(name)) {
-      case null -> List.of();
-      case List<?> list when list.stream().allMatch(Map.class::isInstance) ->
-          list.stream().map(item -> Untyped.dict((Map<?, ?>) item)).toList();
-      default -> throw AdminException.invalid(name + ": expected a list of dicts");
-    };
-  }
-
   /** Returns a list of strings, or one string; empty without the keyword. */
   List<String> textsKeyword(String name) {
     return texts(name, call.kwargs().get(name));

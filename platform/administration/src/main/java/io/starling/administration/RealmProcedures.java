@@ -141,7 +141,6 @@ final class RealmProcedures {
             .accepts("RealmDocument")
             .returns("Difference[]")
             .keywords(applyKeywords())
-            .keywords(array("beside"))
             .changesNothing()
             .at("POST /services/diff"),
         ofMaster("realm.upload", this::upload, object("part"))
@@ -331,18 +330,6 @@ final class RealmProcedures {
     ApplyPreview preview = previewFor(call);
     SecurityDirectory draft = preview.directory();
     PasswordMaker passwords = known(context.maker().forComparison());
-    for (Map<String, @Nullable Object> other : call.dictsKeyword("beside")) {
-      AdminCall aside = new AdminCall(call.call(), call.realm(), List.of()); // Nobody hears of it.
-      Pruning pruning = new Pruning(call, other);
-      RealmContent wanted = wanted(draft, aside, sections.without(other), pruning, passwords);
-      new RealmDifference(
-              draft.realm(wanted.definition().uri()),
-              wanted,
-              pruning::covers,
-              Set.of(),
-              user -> false)
-          .apply(draft);
-    }
     Map<String, @Nullable Object> whole = uploaded(call);
     RealmDifference difference = compare(draft, call, whole, passwords);
     guard.lossesOf(List.of(difference)).warnInPreview(call);

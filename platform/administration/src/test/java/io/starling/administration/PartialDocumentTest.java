@@ -403,7 +403,8 @@ class PartialDocumentTest {
             List.of(Map.of("username", "ann", "groups", "staff")));
 
     assertThat(call("realm.diff", Map.of(), shop).answer()).asString().contains("no realm");
-    assertThat(call("realm.diff", Map.of("beside", List.of(base)), shop).answer())
+    call("realm.diff", Map.of("step", 1L), base);
+    assertThat(call("realm.diff", Map.of("step", 2L), shop).answer())
         .isEqualTo(
             List.of(
                 Map.of("action", "add", "kind", "realm", "name", "com.shop"),

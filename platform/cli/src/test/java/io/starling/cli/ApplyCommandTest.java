@@ -10,13 +10,11 @@ import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.ServiceCall;
 import io.starling.testkit.EmbeddedRouter;
-import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
@@ -45,43 +43,6 @@ class ApplyCommandTest {
             "starling.realm.apply 1",
             "starling.realm.apply " + Listing.PART,
             "starling.realm.apply " + Listing.PART);
-  }
-
-  @Test
-  void aNodeOfProtocol11ComparesSeveralRealmsBeforeItAppliesThem() throws IOException {
-    assertThat(acceptedByProtocol11("apply"))
-        .containsExactly(
-            "diff com.base beside []",
-            "diff com.shop beside [{uri=com.base, is_prototype=true}]",
-            "apply com.base beside null",
-            "apply com.shop beside null");
-    assertThat(acceptedByProtocol11("diff"))
-        .containsExactly(
-            "diff com.base beside []", "diff com.shop beside [{uri=com.base, is_prototype=true}]");
-  }
-
-  private List<String> acceptedByProtocol11(String command) throws IOException {
-    Path file =
-        Files.writeString(
-            directory.resolve("two.yaml"),
-            "[{uri: com.shop, prototype_uri: com.base}, {uri: com.base, is_prototype: true}]");
-    List<String> calls = new CopyOnWriteArrayList<>();
-    run(
-        command,
-        file,
-        (procedure, call) -> {
-          if (call.kwargs().containsKey("step")) {
-            call.error(WampUris.INVALID_ARGUMENT, "unknown keyword step; known here: limit, prune");
-            return;
-          }
-          if (!call.args().isEmpty()) {
-            Object uri = ((Map<?, ?>) call.args().getFirst()).get("uri");
-            String verb = procedure.substring("starling.realm.".length());
-            calls.add(verb + " " + uri + " beside " + call.kwargs().get("beside"));
-          }
-          call.result(List.of(List.of()));
-        });
-    return calls;
   }
 
   private static void run(String command, Path file, BiConsumer<String, ServiceCall> node) {

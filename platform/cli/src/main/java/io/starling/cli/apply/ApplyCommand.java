@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -43,9 +42,6 @@ public class ApplyCommand implements Callable<Integer> {
 
   /** The key of a realm that lists names which the node accepts although they do not exist. */
   private static final String UNRESOLVED = "unresolved";
-
-  /** The refusal by a node of protocol 11, which comes before it has looked at any realm. */
-  private static final Pattern LACKS_STEPS = Pattern.compile("unknown keyword (dry_run|step)\\b");
 
   static final String DIFF = "realm.diff";
   private static final String APPLY = "realm.apply";
@@ -133,37 +129,15 @@ public class ApplyCommand implements Callable<Integer> {
       session.logs();
       RealmOrder order = new RealmOrder(realms, () -> prototypes(session));
       if (procedure.equals(DIFF)) {
-        compare(realms, order, session, rows);
+        new Sending(realms, order, session, DIFF, rows).all();
         return;
       }
       check(realms, order, session);
       if (prune && !keepUsers && !yes) {
-        ChangeList.confirm(terminal, preview -> compare(realms, order, session, preview));
+        ChangeList.confirm(
+            terminal, preview -> new Sending(realms, order, session, DIFF, preview).all());
       }
-      new Sending(realms, order, session, APPLY, rows, null).all();
-    }
-  }
-
-  private void compare(
-      RealmFile realms, RealmOrder order, AdminOptions.Session session, Consumer<List<?>> rows)
-      throws IOException {
-    try {
-      new Sending(realms, order, session, DIFF, rows, null).all();
-    } catch (CommandFailure failure) {
-      requireLackOfSteps(failure);
-      new Sending(realms, order, session, DIFF, rows, new Dependencies(order)).all();
-    }
-  }
-
-  private static void requireLackOfSteps(CommandFailure failure) {
-    if (!LACKS_STEPS.matcher(String.valueOf(failure.getMessage())).find()) {
-      throw failure;
-    }
-  }
-
-  private static void ignoreIfNotAuthorized(CommandFailure failure) {
-    if (!String.valueOf(failure.getMessage()).contains(WampUris.NOT_AUTHORIZED.text())) {
-      throw failure;
+      new Sending(realms, order, session, APPLY, rows).all();
     }
   }
 
@@ -180,7 +154,9 @@ public class ApplyCommand implements Callable<Integer> {
         }
       }
     } catch (CommandFailure failure) {
-      ignoreIfNotAuthorized(failure);
+      if (!String.valueOf(failure.getMessage()).contains(WampUris.NOT_AUTHORIZED.text())) {
+        throw failure;
+      }
     }
     return prototypes;
   }
@@ -191,30 +167,9 @@ public class ApplyCommand implements Callable<Integer> {
     if (realms.realms().size() == 1) {
       return;
     }
-    try {
-      new Sending(realms, order, session, APPLY, null, null).all();
-    } catch (CommandFailure failure) {
-      requireLackOfSteps(failure);
-      checkWithoutSteps(realms, order, session);
-    }
+    new Sending(realms, order, session, APPLY, null).all();
     if (session.refusals() > 0) {
       throw new CommandFailure("starling: nothing was changed, because a realm needs --force");
-    }
-  }
-
-  /**
-   * Such a node can only compare. That does not work for a realm that the file has twice, whose
-   * second part may need the first, nor for a user who may only apply.
-   */
-  private void checkWithoutSteps(RealmFile realms, RealmOrder order, AdminOptions.Session session)
-      throws IOException {
-    if (realms.realms().stream().map(RealmOrder::uri).distinct().count() < realms.realms().size()) {
-      return;
-    }
-    try {
-      new Sending(realms, order, session, DIFF, null, new Dependencies(order)).all();
-    } catch (CommandFailure failure) {
-      ignoreIfNotAuthorized(failure);
     }
   }
 
@@ -225,7 +180,6 @@ public class ApplyCommand implements Callable<Integer> {
     private final AdminOptions.Session session;
     private final String procedure;
     private final @Nullable Consumer<List<?>> rows;
-    private final @Nullable Dependencies dependencies;
 
     private int number;
     private int uploaded;
@@ -235,21 +189,18 @@ public class ApplyCommand implements Callable<Integer> {
      * Begins.
      *
      * @param rows gets what differs; null for a dry run, in which only refusals matter
-     * @param dependencies replace the steps of a preview; null if the node knows steps
      */
     Sending(
         RealmFile realms,
         RealmOrder order,
         AdminOptions.Session session,
         String procedure,
-        @Nullable Consumer<List<?>> rows,
-        @Nullable Dependencies dependencies) {
+        @Nullable Consumer<List<?>> rows) {
       this.realms = realms;
       this.order = order;
       this.session = session;
       this.procedure = procedure;
       this.rows = rows;
-      this.dependencies = dependencies;
     }
 
     void all() throws IOException {
@@ -274,9 +225,6 @@ public class ApplyCommand implements Callable<Integer> {
         if (realmUri != null) {
           part.put("uri", realmUri);
         }
-      }
-      if (dependencies != null) {
-        dependencies.add(part, last != null);
       }
       for (Object value : part.values()) {
         objects += value instanceof List<?> some ? some.size() : 0;
@@ -316,9 +264,7 @@ public class ApplyCommand implements Callable<Integer> {
       if (uploaded > 0) {
         kwargs.put("uploaded", uploaded);
       }
-      if (dependencies != null) {
-        kwargs.put("beside", dependencies.of(part));
-      } else if ((isDryRun || procedure.equals(DIFF)) && realms.realms().size() > 1) {
+      if ((isDryRun || procedure.equals(DIFF)) && realms.realms().size() > 1) {
         kwargs.put("step", number + 1);
       }
       session.says(uri + ", " + place);

@@ -72,25 +72,9 @@ final class RealmOrder {
     return rounds;
   }
 
-  /** Returns whether another realm of the file depends on a realm. */
-  boolean isNeeded(String uri) {
-    return needed.contains(uri);
-  }
-
   /** Returns the single sign-on realms that a realm names but that a cycle puts after it. */
   Set<String> forwardReferences(String uri) {
     return forwardReferences.getOrDefault(uri, Set.of());
-  }
-
-  /** Returns the realms of the file that a realm depends on, directly or indirectly. */
-  Set<String> dependencies(String uri) {
-    Set<String> all = new HashSet<>();
-    List<String> open = new ArrayList<>(List.of(uri));
-    while (!open.isEmpty()) {
-      direct(open.removeLast()).stream().filter(all::add).forEach(open::add);
-    }
-    all.remove(uri);
-    return all;
   }
 
   private Set<String> direct(String uri) {
@@ -120,7 +104,7 @@ final class RealmOrder {
       rounds.add(round);
       pending.removeAll(round);
     }
-    rounds.add(those(needs.keySet(), uri -> !isNeeded(uri)));
+    rounds.add(those(needs.keySet(), uri -> !needed.contains(uri)));
     rounds.removeIf(Set::isEmpty);
   }
 
