@@ -37,7 +37,7 @@ sealed interface Greeting {
    * @param last what the sender got on the last link between the same two processes, or null
    * @param carrier the name of the node that carries the link; null when there is none in between,
    *     and from the acceptor, which does not know
-   * @param ids null from a node of protocol 11
+   * @param ids the sender's ids, which a request can need before the control connection brings them
    */
   record Agreed(Octets ticket, @Nullable Tally last, @Nullable String carrier, @Nullable Ids ids)
       implements Greeting {}

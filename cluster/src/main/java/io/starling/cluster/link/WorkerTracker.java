@@ -24,13 +24,9 @@ final class WorkerTracker {
   private final LocalNode localNode;
   private final MemberListener listener;
 
-  /**
-   * What a member has last reported.
-   *
-   * @param ignoresDisks while such a member is up, all must, or they would choose other owners
-   */
-  private record Condition(boolean isLeaving, boolean hasRoom, boolean ignoresDisks) {
-    static final Condition USUAL = new Condition(false, true, false);
+  /** What a member has last reported. */
+  private record Condition(boolean isLeaving, boolean hasRoom) {
+    static final Condition USUAL = new Condition(false, true);
   }
 
   /** It outlasts a link, because a broken link alone must not move any work. */
@@ -51,12 +47,11 @@ final class WorkerTracker {
     Set<String> all = new HashSet<>();
     Set<String> leaving = new HashSet<>();
     Set<String> full = new HashSet<>();
-    boolean ignoresDisks = false;
     for (ClusterMember member : members) {
       if (member.self() || member.up()) {
         Condition condition =
             member.self()
-                ? new Condition(localNode.isLeaving(), localNode.hasRoom(), false)
+                ? new Condition(localNode.isLeaving(), localNode.hasRoom())
                 : conditionOf(member.id());
         all.add(member.name());
         if (condition.isLeaving) {
@@ -65,10 +60,9 @@ final class WorkerTracker {
         if (!condition.hasRoom) {
           full.add(member.name());
         }
-        ignoresDisks |= condition.ignoresDisks;
       }
     }
-    Workers workers = new Workers(all, leaving, ignoresDisks ? Set.of() : full);
+    Workers workers = new Workers(all, leaving, full);
     if (!all.isEmpty() && !workers.equals(reported)) {
       reported = workers;
       listener.workersChanged(workers);
@@ -82,8 +76,7 @@ final class WorkerTracker {
         id,
         new Condition(
             link.state() == State.LEAVING,
-            disk == null ? conditionOf(id).hasRoom : disk.hasRoom(),
-            !DiskState.CAPABILITY.isIn(link.peer().versions().max())));
+            disk == null ? conditionOf(id).hasRoom : disk.hasRoom()));
   }
 
   private Condition conditionOf(UUID member) {

@@ -3,7 +3,6 @@ package io.starling.cluster.wire;
 import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.relay.Parcel;
-import io.starling.router.port.Capability;
 import io.starling.router.port.Route;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -56,11 +55,7 @@ public sealed interface ControlMessage {
   record Leaving() implements ControlMessage {}
 
   /** Whether the node's disk has room for jobs, sent when the link begins and after each change. */
-  record DiskState(boolean hasRoom) implements ControlMessage {
-
-    /** A node with this capability sends the message, and gives no jobs to a node without room. */
-    public static final Capability CAPABILITY = new Capability(12);
-  }
+  record DiskState(boolean hasRoom) implements ControlMessage {}
 
   /**
    * The node has ended its sessions and waits for the same message, by which the other one says

@@ -43,9 +43,7 @@ final class EntryForms {
   static final String GRANT = "grant";
   static final String SOURCE = "source";
 
-  /**
-   * The group {@code anonymous}. Nodes of protocol 11 cannot read a {@link #GROUP} of that name.
-   */
+  /** The group {@code anonymous}, which is not stored as a {@link #GROUP}. */
   static final String ANONYMOUS_GROUP = "anonymous_group";
 
   /** A source for cookie logins. */

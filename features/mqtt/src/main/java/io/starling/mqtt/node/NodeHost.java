@@ -286,11 +286,6 @@ final class NodeHost implements Host {
   }
 
   @Override
-  public boolean readsWillReports(String node) {
-    return channel().readsWillReports(node);
-  }
-
-  @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     SessionCounterpart.publishWill(this, services(), owner, will, () -> storeThread.execute(then));
   }

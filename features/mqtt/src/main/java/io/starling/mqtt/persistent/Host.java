@@ -107,9 +107,6 @@ public interface Host extends Environment {
    */
   void afterEventsOf(String node, String realm, Runnable then);
 
-  /** Returns whether a node's version knows the reports of {@link WillsInTransit}. */
-  boolean readsWillReports(String node);
-
   /** Publishes a will. Runs {@code then} in a later turn, once the will has reached all nodes. */
   void publishWill(Owner owner, DelayedWill will, Runnable then);
 

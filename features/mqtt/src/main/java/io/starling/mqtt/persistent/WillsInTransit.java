@@ -75,8 +75,7 @@ final class WillsInTransit {
    *     wills saves the report
    */
   BooleanSupplier clearance(String node, List<Claim> claims, boolean delaysOthers) {
-    boolean canReport = host.readsWillReports(node);
-    long dueMillis = host.uptimeMillis() + (canReport && delaysOthers ? 0 : ANSWER_MILLIS);
+    long dueMillis = host.uptimeMillis() + (delaysOthers ? 0 : ANSWER_MILLIS);
     return () -> {
       List<Long> ids =
           claims.stream().filter(Claim::isWaiting).map(Claim::id).filter(this::contains).toList();
@@ -84,7 +83,7 @@ final class WillsInTransit {
         return true;
       }
       boolean isDue = host.uptimeMillis() >= dueMillis;
-      if (isDue && canReport) {
+      if (isDue) {
         report(node, ids);
       }
       return isDue;

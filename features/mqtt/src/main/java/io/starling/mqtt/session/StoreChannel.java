@@ -2,7 +2,6 @@ package io.starling.mqtt.session;
 
 import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.router.Router;
-import io.starling.router.port.Capability;
 import io.starling.router.port.NodeChannel;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.uri.Uri;
@@ -16,8 +15,6 @@ import java.util.List;
  * <p>Threads: safe for all.
  */
 public final class StoreChannel implements NodeChannel.Listener {
-
-  private static final Capability WILL_REPORTS = new Capability(12);
 
   private final Router router;
   private final NodeChannel channel;
@@ -44,11 +41,6 @@ public final class StoreChannel implements NodeChannel.Listener {
         .linkedNode(node)
         .ifPresentOrElse(
             to -> channel.whenOverdue(to, NodeChannel.NO_REALM, replyTime, then), then);
-  }
-
-  /** See {@link io.starling.mqtt.persistent.Host#readsWillReports}. */
-  public boolean readsWillReports(String node) {
-    return router.linkedNode(node).filter(linked -> linked.has(WILL_REPORTS)).isPresent();
   }
 
   /** See {@link Router#afterArrival}. */

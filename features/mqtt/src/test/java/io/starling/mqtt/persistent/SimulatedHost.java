@@ -36,7 +36,6 @@ public class SimulatedHost implements Host {
   private final Map<Loss, Long> losses = new EnumMap<>(Loss.class);
 
   private final Set<@Nullable String> victims = new HashSet<>();
-  private boolean readsWillReports = true;
 
   public SimulatedHost(SimulatedDisk disk, LongSupplier elapsedMillis) {
     this.disk = disk;
@@ -171,16 +170,6 @@ public class SimulatedHost implements Host {
   @Override
   public void afterEventsOf(String node, String realm, Runnable then) {
     then.run();
-  }
-
-  @Override
-  public boolean readsWillReports(String node) {
-    return readsWillReports;
-  }
-
-  /** Lets the other nodes appear to have cluster protocol 11. */
-  void withoutWillReports() {
-    readsWillReports = false;
   }
 
   @Override

@@ -80,18 +80,6 @@ final class WillTest {
   }
 
   @Test
-  void nodeThatReadsNoReportsWaitsTwoSecondsForASlowWill() {
-    a.process().withoutWillReports();
-    connect(a).delayWill(40_000);
-    SimulatedConnection second = new SimulatedConnection(cluster, b, "device");
-    cluster.run(1900);
-    assertThat(second.isOpen()).isFalse();
-
-    cluster.run(1200);
-    assertThat(second.isOpen()).isTrue();
-  }
-
-  @Test
   void fencedNodeLeavesTheSessionsOfLostNodesOnline() {
     SimulatedDevice device = new SimulatedDevice(cluster, "device", "t/#", 1);
     device.connect(a);

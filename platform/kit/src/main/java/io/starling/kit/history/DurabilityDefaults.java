@@ -7,16 +7,13 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.job.JobRunner;
 import io.starling.router.loop.GuardedWork;
-import io.starling.router.port.Capability;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the documents' content
  */
 public final class DurabilityDefaults<T> {
-
-  /** A node without it would run such an entry as a live one, and drop its position. */
-  private static final Capability DURABLE_BY_DEFAULT = new Capability(12);
 
   private static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
 
@@ -108,16 +102,16 @@ public final class DurabilityDefaults<T> {
   }
 
   /**
-   * Returns the decision for a document that is being loaded. A starting node loads its files
-   * before it knows its members' versions, so {@link #start} decides for a document that exists.
+   * Returns the decision for a document that is being loaded. Every starting node loads its files,
+   * so an existing document from a file is left to its owner, which decides in {@link #start}.
    */
   public Decision ofLoad(Edit<T> edit) {
-    boolean mayBecomeDurable = (edit.call() != null || edit.before() == null) && !hasOlderMember();
+    boolean mayBecomeDurable = edit.call() != null || edit.before() == null;
     return decision(edit.realms(realms.directory()), mayBecomeDurable);
   }
 
-  private Decision decision(boolean mayBecomeDurable) {
-    return decision(realms.directory(), mayBecomeDurable);
+  private Decision currentDecision() {
+    return decision(realms.directory(), true);
   }
 
   private static Decision decision(SecurityDirectory directory, boolean mayBecomeDurable) {
@@ -142,17 +136,6 @@ public final class DurabilityDefaults<T> {
     return !topic.isInNamespace("wamp")
         && !topic.isInNamespace("starling")
         && DurableHistories.isDurable(realm, entry.match(), topic.text());
-  }
-
-  private boolean hasOlderMember() {
-    Set<String> older = cluster.versions().lacking(DURABLE_BY_DEFAULT);
-    return !older.isEmpty() && !Collections.disjoint(older, cluster.memberNames());
-  }
-
-  private boolean knowsAllVersions() {
-    Set<String> known = cluster.versions().known();
-    return cluster.awaitedMembers().stream()
-        .allMatch(member -> member.equals(cluster.nodeName()) || known.contains(member));
   }
 
   /** Has the stored decisions checked. Call it when documents have changed. */
@@ -187,17 +170,15 @@ public final class DurabilityDefaults<T> {
   /** Returns whether all stored decisions are current. */
   private boolean attemptReview() {
     return rounds.attempt(this::review)
-        && documents.all().stream().noneMatch(it -> differs(it, decision(true)));
+        && documents.all().stream().noneMatch(it -> differs(it, currentDecision()));
   }
 
   private void review() {
     for (Document<T> document : documents.all()) {
-      if (differs(document, decision(true)) && runner.owns(document) && !cluster.isFenced()) {
-        Decision decision = decision(knowsAllVersions() && !hasOlderMember());
-        if (differs(document, decision)) {
-          realms.secrets().change(_ -> true); // Waits until the router knows a new history.
-          store(document, document.with(contents.withDecision(document.content(), decision)));
-        }
+      Decision decision = currentDecision();
+      if (differs(document, decision) && runner.owns(document) && !cluster.isFenced()) {
+        realms.secrets().change(_ -> true); // Waits until the router knows a new history.
+        store(document, document.with(contents.withDecision(document.content(), decision)));
       }
     }
   }

@@ -23,11 +23,8 @@ import java.util.List;
  */
 record Envelope(long origin, long round, long counter, long clock, PeerMessage message) {
 
-  /**
-   * Is sent in each request. A peer of cluster protocol 11 that reads a lower number stores every
-   * message on every node.
-   */
-  private static final int REVISION = 3;
+  /** A byte of each request that has no meaning, and that readers skip. */
+  private static final int RESERVED = 3;
 
   private static final int FORMAT = 2;
 
@@ -65,7 +62,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
     switch (message) {
       case PeerMessage.Request request -> {
         writeVector(out.writeByte(REQUEST).writeBoolean(request.isIntact()), request.position());
-        Fields.writeString(out.writeByte(REVISION), request.zone());
+        Fields.writeString(out.writeByte(RESERVED), request.zone());
       }
       case PeerMessage.Changes changes ->
           writeBytes(
@@ -155,7 +152,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       case REQUEST -> {
         boolean isIntact = in.readBoolean();
         var position = readVector(in);
-        in.skipBytes(1); // The revision.
+        in.skipBytes(1); // Reserved.
         yield new PeerMessage.Request(position, isIntact, Fields.readString(in));
       }
       case CHANGES -> new PeerMessage.Changes(STAGES.get(in.readByte()), readBytes(in));
