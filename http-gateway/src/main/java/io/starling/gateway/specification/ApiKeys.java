@@ -31,6 +31,12 @@ public record ApiKeys(
             doc = "The realm whose procedures the API calls.")
         @Nullable String realmUri,
     @Key(fallback = "_", doc = "The host name, or `_` for all.") String host,
+    @Key(
+            fallback = "false",
+            doc =
+                "Keeps an API without `host` off the hosts of other realms. The node sets it when a"
+                    + " tenant loads such an API.")
+        boolean confined,
     @Key(unset = "none", doc = "`bondy` uses Bondy's status codes.") @Nullable String compatibility,
     @Key(inline = true) Definitions definitions,
     @Key(fallback = "{}", needsValue = true) Map<String, Object> security,
