@@ -60,6 +60,19 @@ class CookieIsolationTest {
   }
 
   @Test
+  void aPageThatHidesItsOriginDoesNotGetTheSessionOfARequestWithoutAPage() {
+    site.admin("api.load", API.formatted("company"));
+    Browser browser = site.loggedIn();
+
+    // Behind a proxy, the listener does not mark other pages as strangers.
+    String[] typed = {"X-Forwarded-For", "127.0.0.1"};
+    String[] hidden = {"X-Forwarded-For", "127.0.0.1", "Sec-Fetch-Site", "same-site"};
+
+    assertThat(browser.send("GET", "/api/me", typed).statusCode()).isEqualTo(200);
+    assertThat(browser.send("GET", "/api/me", hidden).statusCode()).isEqualTo(401);
+  }
+
+  @Test
   void aLinkFromAnotherSiteCallsNothingButPassesAProxysCheck() {
     site.admin("api.load", API.formatted("company"));
     Browser browser = site.loggedIn();

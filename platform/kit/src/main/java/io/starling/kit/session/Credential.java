@@ -2,7 +2,6 @@ package io.starling.kit.session;
 
 import io.starling.documents.json.Json;
 import io.starling.kit.endpoint.ApiError;
-import io.starling.router.port.LoginCookies;
 import io.starling.router.port.Origin;
 import io.starling.security.ticket.Tickets;
 import io.starling.transport.http.HttpExchange;
@@ -106,18 +105,16 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
 
   /**
    * Returns the login cookie of a request. The router reads it from the session's {@link Origin}.
-   * The secret only keeps other cookies, and other web pages, out of a pooled session.
+   * The secret only keeps other cookies out of a pooled session.
    *
    * @throws ApiError if the request has no login cookie for the realm
    */
   public static Credential cookie(Uri realm, Origin origin) {
-    LoginCookies cookies = origin.cookies();
-    String own = cookies.of(realm);
+    String own = origin.cookies().of(realm);
     if (own.isEmpty()) {
       throw noCookie(realm, "authentication_required", "log in first");
     }
-    return new Credential(
-        realm, COOKIE, null, own + "\n" + cookies.page() + "\n" + cookies.isOwnPage());
+    return new Credential(realm, COOKIE, null, own);
   }
 
   /** Returns the credential of a request that has no {@code Authorization} header. */
@@ -133,6 +130,10 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
   /** Returns whether it says nothing, and so is no secret. */
   boolean isAnonymous() {
     return methods.equals(ANONYMOUS);
+  }
+
+  boolean isCookie() {
+    return methods.equals(COOKIE);
   }
 
   /**
@@ -240,7 +241,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
     if (error.status() == 429 || error.status() == 503) {
       return error;
     }
-    return methods.equals(COOKIE)
+    return isCookie()
         ? noCookie(realm, error.code(), text)
         : unauthorized(realm, error.code(), text);
   }

@@ -7,6 +7,7 @@ import io.starling.kit.session.ActingSession.Connector;
 import io.starling.kit.session.ActingSession.Times;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
+import io.starling.router.port.LoginCookies;
 import io.starling.router.port.Origin;
 import io.starling.security.authentication.FairPool;
 import io.starling.security.directory.Change;
@@ -47,8 +48,14 @@ public final class SessionPool {
   /** What a request is told that takes long, when many do. */
   public static final String TOO_MANY = "too many slow requests are in progress";
 
+  /** What a login was decided on. The page is part of it only for a login cookie. */
   private record Key(
-      String credential, String listener, @Nullable String address, @Nullable String stranger) {
+      String credential,
+      String listener,
+      @Nullable String address,
+      @Nullable String stranger,
+      @Nullable String page,
+      boolean isOwnPage) {
 
     /** Returns with whom a login shares its turn. */
     Object party() {
@@ -146,7 +153,14 @@ public final class SessionPool {
   }
 
   private Key key(Credential credential, Origin origin) {
-    return new Key(hash(credential), origin.listener(), origin.address(), origin.stranger());
+    LoginCookies cookies = credential.isCookie() ? origin.cookies() : LoginCookies.NONE;
+    return new Key(
+        hash(credential),
+        origin.listener(),
+        origin.address(),
+        origin.stranger(),
+        cookies.page(),
+        cookies.isOwnPage());
   }
 
   /**
