@@ -59,11 +59,6 @@ record BrowserRequest(
         || headers.contains("x-requested-with");
   }
 
-  /** Returns whether the user is opening the address in a tab, for example by following a link. */
-  boolean isNavigation() {
-    return exchange.headers().contains("sec-fetch-dest", "document", true);
-  }
-
   /**
    * Returns the allowed address in {@code return_to}, in Bondy's {@code redirect_uri}, or in the
    * header of a proxy that cannot encode its request's address for a query.

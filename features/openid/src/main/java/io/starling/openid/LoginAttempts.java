@@ -35,6 +35,9 @@ record LoginAttempts(
   private static final String PREFIX = CookieScope.HOST.name("attempt-");
   private static final int NAME_LENGTH = 12;
 
+  /** Starts the random part of an attempt that a page's redirect has begun. */
+  private static final String FOR_PAGE = "~";
+
   /** The attempt cookies of one browser may take half of the 8 KiB that proxies allow a header. */
   private static final int BYTES_PER_BROWSER = 4096;
 
@@ -46,15 +49,20 @@ record LoginAttempts(
       return Instant.ofEpochMilli(Long.parseLong(cookieValue.split("\\.", 3)[0]));
     }
 
+    boolean isForPage() {
+      return cookieValue.split("\\.", 3)[1].startsWith(FOR_PAGE);
+    }
+
     String returnUrl() {
       return new String(
           Base64.getUrlDecoder().decode(cookieValue.split("\\.", 3)[2]), StandardCharsets.UTF_8);
     }
   }
 
-  Attempt begin(URI returnUrl) {
+  Attempt begin(URI returnUrl, boolean isForPage) {
     String url = RandomText.encode(returnUrl.toString().getBytes(StandardCharsets.UTF_8));
-    return attempt(clock.millis() + "." + RandomText.next() + "." + url);
+    return attempt(
+        clock.millis() + "." + (isForPage ? FOR_PAGE : "") + RandomText.next() + "." + url);
   }
 
   /** Returns the headers that set an attempt's cookie, and delete the browser's oldest attempts. */

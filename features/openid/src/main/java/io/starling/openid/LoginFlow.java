@@ -36,13 +36,31 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
 
   /** Sends the browser to the provider. */
   Answer begin(BrowserRequest request) throws IOException {
+    return begin(request, false);
+  }
+
+  /** Like {@link #begin}, unless the page has just refused the login that it asked for. */
+  Answer beginForPage(BrowserRequest request) throws IOException {
+    if (ReturnMark.isIn(request.cookies(), request.returnUrl().toString())) {
+      return new ApiError(
+              401,
+              "login_not_accepted",
+              "you have logged in, but the page did not get the login cookie or refused it; the"
+                  + " operator can check cookie_domain, cookie_same_site and 'starling why login'")
+          .answer()
+          .with(SET_COOKIE, ReturnMark.deleteFrom(request.cookies()));
+    }
+    return begin(request, true);
+  }
+
+  private Answer begin(BrowserRequest request, boolean isForPage) throws IOException {
     if (request.isFromScript()) {
       throw new ApiError(
           401, "authentication_required", "open this address in the browser, not from a script");
     }
     Realm _ = realmWithCookies(request.provider());
     LoginAttempts attempts = attempts(request.provider());
-    Attempt attempt = attempts.begin(request.returnUrl());
+    Attempt attempt = attempts.begin(request.returnUrl(), isForPage);
     URI provider = request.provider().client().get().loginUrl(attempt.binding(), request.maxAge());
     return BrowserRequest.redirect(provider)
         .with(SET_COOKIE, attempts.cookiesFor(attempt, request.cookies()));
@@ -65,6 +83,9 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
     List<String> cookies = new ArrayList<>(List.of(CookieScope.HOST.delete(attempt.cookieName())));
     try {
       save(request, attempt, authenticate(request, attempt)).ifPresent(cookies::add);
+      if (attempt.isForPage()) {
+        cookies.add(ReturnMark.set(attempt.returnUrl()));
+      }
       health.succeeded();
       health.countLogin(Outcome.ACCEPTED);
       return BrowserRequest.redirect(URI.create(attempt.returnUrl())).with(SET_COOKIE, cookies);

@@ -7,6 +7,7 @@ import io.starling.openid.provider.ProviderHealth;
 import io.starling.openid.provider.ProviderHealth.Refusal;
 import io.starling.openid.provider.Providers;
 import io.starling.openid.provider.RunningProvider;
+import io.starling.openid.provider.WebUrls;
 import io.starling.security.durable.QuotaExceeded;
 import io.starling.security.token.TokenException;
 import io.starling.security.token.TokenVerifier;
@@ -15,6 +16,9 @@ import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.UrlEncoded;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +45,7 @@ record LoginRoutes(
   static final String ROOT = "/openid/";
 
   private static final Logger LOG = LoggerFactory.getLogger(LoginRoutes.class);
+  private static final String PAGE_LOGIN = "page-login";
   private static final int LOGOUT_BODY_MAX = 2 * TokenVerifier.LENGTH_MAX;
   private static final Set<String> GET = Set.of("GET");
   private static final Set<String> POST = Set.of("POST");
@@ -67,6 +72,7 @@ record LoginRoutes(
     }
     return switch (path.substring(step + 1)) {
       case "login" -> handler(provider, GET, request -> enqueue(request, flow::begin));
+      case PAGE_LOGIN -> handler(provider, GET, request -> enqueue(request, flow::beginForPage));
       case "callback" -> handler(provider, GET, request -> enqueue(request, flow::complete));
       case "logout" -> handler(provider, GET_OR_POST, this::logOut);
       case "backchannel-logout" -> handler(provider, POST, this::logOutByProvider);
@@ -76,6 +82,36 @@ record LoginRoutes(
       case "revoke" -> handler(provider, POST, request -> respond(request, own.revoke(request)));
       default -> null;
     };
+  }
+
+  /** Implements {@link HttpRoutes.LoginStarts}. A login must start at the callback's host. */
+  @Nullable URI loginUrl(Uri realm, String name, String page) {
+    RunningProvider provider = providers.find(realm, name);
+    URI returnUrl = provider == null ? null : provider.settings().returnUrl(page);
+    return provider == null || returnUrl == null
+        ? null
+        : publicUrl(provider, PAGE_LOGIN, returnUrl);
+  }
+
+  /** Returns the public address of a step, with any prefix that a proxy adds to the callback. */
+  static URI publicUrl(RunningProvider provider, String step, URI returnUrl) {
+    URI callback = provider.settings().client().redirectUri();
+    int root = callback.getRawPath().lastIndexOf(ROOT);
+    return URI.create(
+        WebUrls.originOf(callback)
+            + callback.getRawPath().substring(0, Math.max(root, 0))
+            + ROOT
+            + encode(provider.realm().text())
+            + "/"
+            + provider.settings().name()
+            + "/"
+            + step
+            + "?return_to="
+            + encode(returnUrl.toString()));
+  }
+
+  private static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
   private static HttpRoutes.Handler handler(

@@ -9,13 +9,12 @@ import io.starling.openid.provider.Grant;
 import io.starling.openid.provider.ProviderSettings;
 import io.starling.openid.provider.ProviderSettings.Logout;
 import io.starling.openid.provider.RunningProvider;
-import io.starling.openid.provider.WebUrls;
 import io.starling.settings.Secret;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +51,12 @@ record LogoutFlow(LoginValidity validity, BrowserLogins logins, Logouts logouts)
         Hint saved = new Hint(hint, validity.clock().instant().plus(HINT_LIFETIME));
         validity.table().saveHint(provider.realm(), hintId(provider, login.id()), saved);
       }
-      return sendTo(request, secondStep(provider, returnUrl));
+      return sendTo(request, LoginRoutes.publicUrl(provider, "logout", returnUrl));
     }
     CookieScope scope = provider.settings().cookie();
-    return sendTo(request, logoutPage(provider, returnUrl, hint))
-        .with("Set-Cookie", scope.delete(BrowserLogins.cookieName(provider.realm(), scope)));
+    List<String> cookies = new ArrayList<>(ReturnMark.deleteFrom(request.cookies()));
+    cookies.add(scope.delete(BrowserLogins.cookieName(provider.realm(), scope)));
+    return sendTo(request, logoutPage(provider, returnUrl, hint)).with("Set-Cookie", cookies);
   }
 
   private static void checkPage(BrowserRequest request) {
@@ -93,25 +93,6 @@ record LogoutFlow(LoginValidity validity, BrowserLogins logins, Logouts logouts)
   /** The providers of a realm share the cookie, but only the token's issuer may get the token. */
   private static String hintId(RunningProvider provider, String loginId) {
     return loginId + "." + provider.settings().fingerprint();
-  }
-
-  /** Returns the public address of this path, with any prefix that a proxy adds to the callback. */
-  private static URI secondStep(RunningProvider provider, URI returnUrl) {
-    URI callback = provider.settings().client().redirectUri();
-    int root = callback.getRawPath().lastIndexOf(LoginRoutes.ROOT);
-    return URI.create(
-        WebUrls.originOf(callback)
-            + callback.getRawPath().substring(0, Math.max(root, 0))
-            + LoginRoutes.ROOT
-            + encode(provider.realm().text())
-            + "/"
-            + provider.settings().name()
-            + "/logout?return_to="
-            + encode(returnUrl.toString()));
-  }
-
-  private static String encode(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
   private static URI logoutPage(RunningProvider provider, URI returnUrl, @Nullable Secret hint) {

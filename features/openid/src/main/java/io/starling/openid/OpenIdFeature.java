@@ -147,7 +147,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
 
   @Override
   public void addTo(HttpRoutes listener) {
-    listener.addDynamic(routes::at);
+    listener.addDynamic(routes::at).withLoginStarts(routes::loginUrl);
     if (!settings.remember().realms().isEmpty()) {
       listener.withCookieIssuer(remembered);
     }

@@ -1,6 +1,5 @@
 package io.starling.openid;
 
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.Credential;
@@ -43,10 +42,7 @@ record Verification(BrowserLogins logins, SessionPool sessions, InstantSource cl
    */
   CompletableFuture<BrowserLogin> login(BrowserRequest request, @Nullable Duration maxAge) {
     // A proxy asks about every page that the user opens, including from links on other sites.
-    boolean isLink =
-        request.isNavigation() && !request.exchange().headers().contains(HttpHeaderNames.ORIGIN);
-    Origin origin =
-        isLink ? request.origin().withCookies(request.cookies().withoutPage()) : request.origin();
+    Origin origin = request.exchange().originForReading();
     return sessions
         .session(Credential.cookie(request.provider().realm(), origin), origin)
         .thenApply(_ -> presented(request.provider(), origin.cookies(), maxAge));

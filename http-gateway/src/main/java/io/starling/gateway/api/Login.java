@@ -1,7 +1,11 @@
 package io.starling.gateway.api;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.starling.documents.expression.Expression;
 import io.starling.gateway.endpoint.Endpoint;
+import io.starling.gateway.endpoint.Endpoint.Action;
+import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Security;
 import io.starling.gateway.endpoint.SignatureCheck;
 import io.starling.kit.endpoint.ApiError;
@@ -10,6 +14,8 @@ import io.starling.kit.session.Credential;
 import io.starling.router.port.Origin;
 import io.starling.transport.http.HttpExchange;
 import io.starling.wamp.uri.Uri;
+import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +23,11 @@ import org.jspecify.annotations.Nullable;
  * How a request logs in to the realm.
  *
  * @param endpoint that it wants
+ * @param loginUrl where a browser goes instead of getting 401; null for other requests
  */
-record Login(Credential credential, Origin origin, Endpoint endpoint) {
+record Login(Credential credential, Origin origin, Endpoint endpoint, @Nullable URI loginUrl) {
+
+  private static final Expression OWN_METHOD = new Expression.Path(List.of("request", "method"));
 
   /**
    * Reads what a request says of who makes it.
@@ -28,6 +37,12 @@ record Login(Credential credential, Origin origin, Endpoint endpoint) {
   static Login of(Endpoint endpoint, HttpExchange exchange) {
     Uri realm = endpoint.realm();
     String authorization = exchange.headers().get(HttpHeaderNames.AUTHORIZATION);
+    Origin origin = exchange.origin();
+    URI loginUrl = null;
+    if (endpoint.security() instanceof Security.Oidc oidc && opensPage(exchange, endpoint)) {
+      origin = exchange.originForReading();
+      loginUrl = exchange.loginUrl(realm, oidc.provider());
+    }
     try {
       Credential credential =
           switch (endpoint.security()) {
@@ -37,12 +52,32 @@ record Login(Credential credential, Origin origin, Endpoint endpoint) {
             case Security.ApiKey key ->
                 Credential.ticket(realm, exchange.headers().get(key.header()));
             case Security.Signed(SignatureCheck check) -> check.credential(realm);
-            case Security.Oidc _ -> Credential.cookie(realm, exchange.origin());
+            case Security.Oidc _ -> Credential.cookie(realm, origin);
           };
-      return new Login(credential.sentBy(exchange), exchange.origin(), endpoint);
+      return new Login(credential.sentBy(exchange), origin, endpoint, loginUrl);
     } catch (ApiError refusal) {
-      throw challenged(refusal, endpoint);
+      throw challenged(refusal, endpoint, loginUrl);
     }
+  }
+
+  /** Returns whether a user opens a path in a tab, and its action changes nothing. */
+  private static boolean opensPage(HttpExchange exchange, Endpoint endpoint) {
+    Operation get = endpoint.operations().get(HttpMethod.GET.name());
+    return exchange.isLink()
+        && exchange.method().equals(HttpMethod.GET)
+        && get != null
+        && (get.action() instanceof Action.Fixed
+            || (get.action() instanceof Action.Forward forward && onlyReads(forward.method())));
+  }
+
+  /**
+   * Returns whether the {@code http_method} of a {@code forward} is always GET or HEAD for a GET.
+   */
+  private static boolean onlyReads(@Nullable Expression method) {
+    return method == null
+        || method.equals(OWN_METHOD)
+        || (method instanceof Expression.Constant(String name)
+            && (name.equalsIgnoreCase("GET") || name.equalsIgnoreCase("HEAD")));
   }
 
   /** Returns the header {@code Authorization} of a scheme; another scheme is none. */
@@ -63,10 +98,14 @@ record Login(Credential credential, Origin origin, Endpoint endpoint) {
 
   /** Returns an error that tells a client that has to log in how. */
   ApiError challenged(ApiError error) {
-    return challenged(error, endpoint);
+    return challenged(error, endpoint, loginUrl);
   }
 
-  private static ApiError challenged(ApiError error, Endpoint endpoint) {
+  private static ApiError challenged(ApiError error, Endpoint endpoint, @Nullable URI loginUrl) {
+    if (loginUrl != null && error.status() == 401) {
+      return new ApiError(
+          303, error.code(), "log in first", Map.of("Location", List.of(loginUrl.toString())));
+    }
     String name = Credential.quotable(endpoint.realm());
     return error.challenged(
         switch (endpoint.security()) {

@@ -20,6 +20,8 @@ import io.starling.transport.link.ConnectionInfo;
 import io.starling.transport.link.HttpLink;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
+import io.starling.wamp.uri.Uri;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +41,19 @@ public final class HttpExchange {
   private static final String TEXT = "text/plain; charset=utf-8";
 
   private final HttpConnection connection;
+  private final HttpRoutes routes;
   private final FullHttpRequest request;
   private final ConnectionInfo connectionInfo;
   private final QueryStringDecoder target;
   private final AtomicBoolean responded = new AtomicBoolean();
 
-  HttpExchange(HttpConnection connection, FullHttpRequest request, ConnectionInfo connectionInfo) {
+  HttpExchange(
+      HttpConnection connection,
+      HttpRoutes routes,
+      FullHttpRequest request,
+      ConnectionInfo connectionInfo) {
     this.connection = connection;
+    this.routes = routes;
     this.request = request;
     this.connectionInfo = connectionInfo;
     this.target = new QueryStringDecoder(request.uri());
@@ -158,6 +166,31 @@ public final class HttpExchange {
         .pages()
         .arrived(request.headers(), connectionInfo, false)
         .origin("http", Map.of());
+  }
+
+  /** Returns whether a user is opening the address in a tab, for example by following a link. */
+  public boolean isLink() {
+    return Pages.isLink(request.headers());
+  }
+
+  /**
+   * Like {@link #origin}, but a link on any site can use the login cookie, as with {@code
+   * SameSite=Lax}. It is only for requests that change nothing.
+   */
+  public Origin originForReading() {
+    Origin origin = origin();
+    return isLink() ? origin.withCookies(origin.cookies().withoutPage()) : origin;
+  }
+
+  /**
+   * Returns the URL that logs a browser in at an OpenID provider, and then returns to this
+   * request's address; null if there is none.
+   */
+  public @Nullable URI loginUrl(Uri realm, String provider) {
+    String page = "://" + request.headers().get(HttpHeaderNames.HOST, "") + request.uri();
+    URI url = routes.loginStarts().find(realm, provider, scheme() + page);
+    // A proxy that ends TLS does not always say so.
+    return url == null ? routes.loginStarts().find(realm, provider, "https" + page) : url;
   }
 
   /** Returns whether the client can still get a response; from any thread. */

@@ -3,6 +3,8 @@ package io.starling.transport.http;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.starling.transport.link.StreamProtocol;
+import io.starling.wamp.uri.Uri;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -79,9 +81,23 @@ public final class HttpRoutes {
   /** Longest first; replaced as a whole. */
   private volatile List<Prefix> prefixes = List.of();
 
+  /** Knows where a browser logs in before it can open a page. */
+  @FunctionalInterface
+  public interface LoginStarts {
+
+    /**
+     * Returns the URL that begins a login at an OpenID provider, and then returns to a page. It
+     * must not block.
+     *
+     * @return null if the realm has no such provider, or its logins cannot return to the page
+     */
+    @Nullable URI find(Uri realm, String provider, String page);
+  }
+
   private volatile @Nullable FrontPage front;
   private volatile @Nullable Handler others;
   private volatile LoginCookieHeaders.@Nullable Issuer cookieIssuer;
+  private volatile LoginStarts loginStarts = (_, _, _) -> null;
   private volatile @Nullable Diversion diversion;
   private volatile int bodySize;
 
@@ -167,6 +183,16 @@ public final class HttpRoutes {
 
   LoginCookieHeaders.@Nullable Issuer cookieIssuer() {
     return cookieIssuer;
+  }
+
+  /** Sets what answers {@link HttpExchange#loginUrl}. */
+  public HttpRoutes withLoginStarts(LoginStarts starts) {
+    loginStarts = starts;
+    return this;
+  }
+
+  LoginStarts loginStarts() {
+    return loginStarts;
   }
 
   /** Serves another protocol than WAMP over WebSocket at a path. */

@@ -187,7 +187,7 @@ final class Pages {
   }
 
   /** Returns whether somebody follows a link, and sees what comes of it. */
-  private static boolean isLink(HttpHeaders headers) {
+  static boolean isLink(HttpHeaders headers) {
     return !headers.contains(HttpHeaderNames.ORIGIN)
         && headers.contains("sec-fetch-mode", "navigate", true)
         && headers.contains("sec-fetch-dest", "document", true);

@@ -82,7 +82,7 @@ final class RequestDispatcher {
       return;
     }
     connectionInfo = LoginCookieHeaders.take(request.headers(), connectionInfo);
-    HttpExchange exchange = new HttpExchange(connection, request, connectionInfo);
+    HttpExchange exchange = new HttpExchange(connection, routes, request, connectionInfo);
     String path;
     try {
       path = exchange.path();
