@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Finds what a change of a realm may discard only if it is forced. It waits for disks and other
  * nodes, so it must not run inside a change.
  */
-final class LossGuard {
+public final class LossGuard {
 
   /**
    * What a change discards.

@@ -318,6 +318,32 @@ public final class Journal implements Closeable {
     return present.bytes() - before - position(segment, first);
   }
 
+  /**
+   * Returns the number of the first entry that a limit of bytes leaves. Full segments are evicted
+   * as a whole. The open one is evicted later, so only its entries within the limit count.
+   */
+  public long firstWithin(long bytes) throws IOException {
+    Parts present = parts;
+    long left = present.bytes();
+    for (Summary segment : present.full()) {
+      if (left <= bytes) {
+        return segment.base();
+      }
+      left -= segment.bytes();
+    }
+    long low = present.open().summary().base();
+    long high = last();
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      if (bytesFrom(middle) > bytes) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
   /** Returns the number of the first entry that is left, or that will come. */
   public long first() {
     return parts.first();

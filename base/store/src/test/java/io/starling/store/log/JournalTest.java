@@ -72,6 +72,20 @@ class JournalTest {
   }
 
   @Test
+  void theFirstEntryWithinASizeIsTheFirstThatTrimmingLeaves() throws IOException {
+    try (Journal journal = Journal.open(new SimulatedDisk(new Random(1)), UNBOUND)) {
+      fill(journal, 1, 200);
+      long first = journal.firstWithin(3 * SEGMENT);
+
+      assertThat(journal.firstWithin(journal.bytes())).isEqualTo(1);
+      assertThat(journal.firstWithin(journal.bytesFrom(199))).isEqualTo(199);
+      journal.setBounds(settings(0, 3 * SEGMENT, Duration.ofDays(10_000)));
+      journal.trim(0);
+      assertThat(journal.first()).isEqualTo(first).isGreaterThan(1);
+    }
+  }
+
+  @Test
   void aReaderSeeksInAnyOrderWhileTheJournalGrows() throws IOException {
     Random random = new Random(1);
     try (Journal journal = Journal.open(new SimulatedDisk(random), UNBOUND);
