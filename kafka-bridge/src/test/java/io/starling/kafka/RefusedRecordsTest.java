@@ -9,10 +9,12 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -117,6 +119,25 @@ class RefusedRecordsTest {
         assertThat(read(kafka, "narrow", 2)).containsExactly(SMALL, LARGE);
         awaitRest(router);
       }
+    }
+  }
+
+  /** A node of 6de60fab wrote the sample, while the topic's size limit was too low. */
+  @Test
+  void aStoredRefusedRecordArrives() throws Exception {
+    Path sample = Path.of("src/test/resources/refused-spool");
+    try (Stream<Path> files = Files.walk(sample)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, directory.resolve("spool").resolve(sample.relativize(file)));
+      }
+    }
+    String address = TestBroker.shared().address();
+    try (OtherSide kafka = new OtherSide(address);
+        BridgedRouter router = router(address)) {
+      load(router, "kept");
+
+      assertThat(read(kafka, "kept", 1)).containsExactly("0123456789".repeat(20));
+      awaitRest(router);
     }
   }
 

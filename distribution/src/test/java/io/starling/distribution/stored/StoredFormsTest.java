@@ -27,6 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,21 +37,26 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(120)
 @FullTier
+@ParameterizedClass
+@ValueSource(strings = {"bridge2", "kafka1"})
 class StoredFormsTest {
 
-  private static final Path SAMPLE = Path.of("src/test/resources/stored/bridge2/forms");
   private static final String CHANGED = "com.example.changed";
   private static final String SHOP = "com.example.shop";
   private static final String SECRET = "open sesame";
   private static final String WELCOME = "welcome";
 
   @TempDir private Path directory;
-  private final Map<?, ?> told = StoredSamplesTest.told(SAMPLE);
+  private final Path sample;
+  private final Map<?, ?> told;
 
-  StoredFormsTest() throws IOException {}
+  StoredFormsTest(String release) throws IOException {
+    sample = Path.of("src/test/resources/stored", release, "forms");
+    told = StoredSamplesTest.told(sample);
+  }
 
   private TestNode open() throws IOException {
-    StoredSamplesTest.copy(SAMPLE.resolve("data"), directory.resolve("data"));
+    StoredSamplesTest.copy(sample.resolve("data"), directory.resolve("data"));
     return start();
   }
 
@@ -78,7 +84,7 @@ class StoredFormsTest {
 
   @Test
   void aBackupKeepsTheChangesToo() throws IOException {
-    String backup = SAMPLE.resolve("data/backups/sample").toString();
+    String backup = sample.resolve("data/backups/sample").toString();
 
     CommandRun load =
         CommandRun.of(AllCommands.SET, "backup", "load", backup, "--data-dir", directory + "/data");

@@ -23,7 +23,7 @@ class StoredMqttBridgeTest {
   private static final String REALM = StoredDepotSample.REALM;
 
   @ParameterizedTest
-  @ValueSource(strings = {"bridge1", "bridge2"})
+  @ValueSource(strings = {"bridge1", "bridge2", "kafka1"})
   void aRuleKeepsItsPositionItsClientIdAndItsSubscriptions(
       String version, @TempDir Path home, @TempDir Path brokerHome) throws IOException {
     Path sample = Path.of("src/test/resources/stored", version, "mqtt-bridge");

@@ -61,7 +61,8 @@ class StoredSamplesTest {
         "mqtt3/clustered",
         "tasks2/clustered",
         "bridge1/clustered",
-        "bridge2/clustered"
+        "bridge2/clustered",
+        "kafka1/clustered"
       })
   @Execution(CONCURRENT)
   void allOfItIsThere(String name) throws IOException {
@@ -87,7 +88,9 @@ class StoredSamplesTest {
         "bridge1/alone",
         "bridge1/sealed",
         "bridge2/alone",
-        "bridge2/sealed"
+        "bridge2/sealed",
+        "kafka1/alone",
+        "kafka1/sealed"
       })
   @Execution(CONCURRENT)
   @LongTier
@@ -97,7 +100,8 @@ class StoredSamplesTest {
 
   /** Only three of the nodes hold each message. */
   @ParameterizedTest
-  @ValueSource(strings = {"mqtt3/five", "tasks2/five", "bridge1/five", "bridge2/five"})
+  @ValueSource(
+      strings = {"mqtt3/five", "tasks2/five", "bridge1/five", "bridge2/five", "kafka1/five"})
   @Execution(CONCURRENT)
   void mqttQueuesOfFiveNodesAreDelivered(String cluster) throws IOException {
     List<TestNode> nodes = new ArrayList<>();
@@ -141,7 +145,14 @@ class StoredSamplesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"mqtt2/alone", "mqtt3/alone", "tasks2/alone", "bridge1/alone", "bridge2/alone"})
+      strings = {
+        "mqtt2/alone",
+        "mqtt3/alone",
+        "tasks2/alone",
+        "bridge1/alone",
+        "bridge2/alone",
+        "kafka1/alone"
+      })
   @Execution(CONCURRENT)
   void aBackupRestoresAllOfIt(String name) throws IOException {
     Path sample = SAMPLES.resolve(name);

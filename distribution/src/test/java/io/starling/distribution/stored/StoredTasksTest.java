@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @InVirtualTime
 class StoredTasksTest {
   @ParameterizedTest
-  @ValueSource(strings = {"tasks1", "tasks2", "bridge1", "bridge2"})
+  @ValueSource(strings = {"tasks1", "tasks2", "bridge1", "bridge2", "kafka1"})
   void finishedTasksKeepTheirOutcomeAndTheOthersContinue(String release, @TempDir Path directory)
       throws Exception {
     Path sample = Path.of("src/test/resources/stored", release, "tasks");

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A reader of few topics gets all of its events, and is given hardly any others. */
 @FullTier
@@ -183,12 +185,13 @@ class TopicIndexTest {
     }
   }
 
-  /** A node wrote the sample before events had a key for their last component. */
-  @Test
-  void aStoredIndexOfAnEarlierVersionHidesNoEvent() throws IOException {
+  /** The samples' names end with their key version. Version 0 has no key for a last component. */
+  @ParameterizedTest
+  @CsvSource({"topic-index-0, 6", "topic-index-1, 4"})
+  void aStoredIndexOfAnEarlierVersionHidesNoEvent(String sample, int alarms) throws IOException {
     log.close();
     SimulatedFolder stored = new SimulatedFolder(new Random(3));
-    try (Stream<Path> files = Files.list(Path.of("src/test/resources/topic-index-0"))) {
+    try (Stream<Path> files = Files.list(Path.of("src/test/resources", sample))) {
       for (Path file : files.toList()) {
         try (DiskFile copy = stored.open().create(file.getFileName().toString())) {
           copy.write(0, ByteBuffer.wrap(Files.readAllBytes(file)));
@@ -198,7 +201,7 @@ class TopicIndexTest {
     log = new LoneLog(work, stored, HISTORY);
     published.clear();
     log.own().page(1).forEach(entry -> published.add(EventReader.ofThread().read(entry).event()));
-    assertThat(expected(ALARMS)).hasSize(6);
+    assertThat(expected(ALARMS)).hasSize(alarms);
 
     for (Topics topics : NARROW) {
       assertThat(search(topics, false)).as("%s", topics).isEqualTo(expected(topics));
