@@ -105,7 +105,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
     }
     OutboxKeys outbox = edit.document().content();
     boolean isUnchanged = edit.before() != null && edit.before().content().equals(outbox);
-    if (!isUnchanged && edit.call() != null && !documents.editor().isFromMaster(edit.request())) {
+    if (!isUnchanged && documents.editor().isFromTenant(edit.request())) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
           "outboxes use the node's database login, so only the master realm can load them");

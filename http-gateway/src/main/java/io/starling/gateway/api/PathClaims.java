@@ -46,13 +46,26 @@ final class PathClaims {
     }
   }
 
-  private final PathTable table = new PathTable();
+  private final PathTable table;
   private final Map<Specification.Key, List<Claim>> served = new LinkedHashMap<>();
   private final Map<Specification.Key, List<Taken>> refused = new LinkedHashMap<>();
 
+  PathClaims() {
+    this(new PathTable());
+  }
+
+  private PathClaims(PathTable table) {
+    this.table = table;
+  }
+
   /** Gives each API the paths that no older one has. */
   static PathClaims of(Collection<Specification> all) {
-    PathClaims pathClaims = new PathClaims();
+    return of(all, new PathTable());
+  }
+
+  /** Like {@link #of(Collection)}, and fills an empty table. */
+  static PathClaims of(Collection<Specification> all, PathTable table) {
+    PathClaims pathClaims = new PathClaims(table);
     all.stream()
         .sorted(
             Comparator.comparing(Specification::since)

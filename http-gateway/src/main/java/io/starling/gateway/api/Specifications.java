@@ -19,7 +19,9 @@ import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.report.Subject;
+import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore;
+import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -45,14 +47,11 @@ final class Specifications implements DocumentHandler<Specification> {
   private static final Logger LOG = LoggerFactory.getLogger(Specifications.class);
 
   private record State(Map<Specification.Key, Specification> all, PathClaims claims) {
-    private State(Map<Specification.Key, Specification> all) {
-      this(all, PathClaims.of(all.values()));
-    }
-
-    private static State of(Collection<Document<Specification>> apis) {
+    private static State of(Collection<Document<Specification>> apis, Uri master) {
       Map<Specification.Key, Specification> all = new LinkedHashMap<>();
       apis.forEach(api -> all.put(api.content().key(), api.content()));
-      return new State(all);
+      PathTable table = new PathTable(new HostOwners(all.values(), master)::answers);
+      return new State(all, PathClaims.of(all.values(), table));
     }
 
     private Stream<Specification> of(String id, Scope scope) {
@@ -61,11 +60,12 @@ final class Specifications implements DocumentHandler<Specification> {
   }
 
   private final DocumentStore<Specification> documents;
+  private final DocumentContext context;
   private final Surroundings surroundings;
   private final InstantSource clock;
   private final Consumer<Subject> deleted;
 
-  private volatile State state = new State(Map.of());
+  private volatile State state = new State(Map.of(), new PathClaims());
 
   /**
    * Serves what a store has, whichever node has written it.
@@ -77,6 +77,7 @@ final class Specifications implements DocumentHandler<Specification> {
       Consumer<Subject> deleted,
       Surroundings surroundings,
       InstantSource clock) {
+    this.context = context;
     this.surroundings = surroundings;
     this.clock = clock;
     this.deleted = deleted;
@@ -87,7 +88,7 @@ final class Specifications implements DocumentHandler<Specification> {
   @Override
   public void changed(List<Change<Specification>> changes) {
     State before = state;
-    state = State.of(documents.all());
+    state = State.of(documents.all(), context.masterRealm());
     for (Change<Specification> change : changes) {
       if (change.after() == null) {
         deleted.accept(ApiKind.subject(change.latest().realm(), change.latest().id()));
@@ -159,17 +160,28 @@ final class Specifications implements DocumentHandler<Specification> {
     return documents.editor().isFromMaster(request) ? Scope.ofNode(realms) : realms;
   }
 
-  /** A replaced API keeps its age, which decides who serves a contested path. */
+  /**
+   * A replaced API keeps its age, which decides who serves a contested path. An API without a host
+   * is confined if a tenant creates or changes it, and stays so until the master realm says
+   * otherwise.
+   */
   @Override
   public void prepare(Edit<Specification> edit) {
     Document<Specification> before = edit.before();
     Specification api = edit.document().content();
+    boolean staysConfined =
+        before != null
+            && before.content().isConfined()
+            && !api.document().get().containsKey(Specification.CONFINED);
+    if (api.hasNoHost() && (staysConfined || documents.editor().isChangeByTenant(edit))) {
+      api = api.confined();
+    }
     Instant since = before == null ? clock.instant() : before.content().since();
     String text = new KeptApi(since, api.document().get()).text();
     edit.store(edit.document().with(api.keptAs(text, since)));
   }
 
-  /** Refuses paths that other APIs serve. */
+  /** Refuses paths that other APIs serve, and keeps tenants within their bounds. */
   @Override
   public void verify(List<Edit<Specification>> edits) {
     Edit<Specification> first = edits.getFirst();
@@ -190,15 +202,45 @@ final class Specifications implements DocumentHandler<Specification> {
     }
     refuse(
         added.stream().flatMap(read -> claims.add(read).stream()).map(taken -> taken.told(scope)));
+    List<Specification> existing = first.existing().stream().map(Document::content).toList();
+    HostOwners owners = new HostOwners(existing, context.masterRealm());
+    if (documents.editor().isFromTenant(first.request())) {
+      List<Uri> realms = context.realms().realms().stream().map(Realm::uri).toList();
+      TenantBounds bounds = new TenantBounds(first.request().realm(), existing, owners, realms);
+      refuse(edits.stream().flatMap(bounds::faults));
+    } else {
+      edits.forEach(edit -> warnOfSharing(edit, owners));
+    }
+  }
+
+  private void warnOfSharing(Edit<Specification> edit, HostOwners owners) {
+    Specification api = edit.document().content();
+    for (String host : api.hosts()) {
+      Uri owner = owners.ownerOf(host);
+      boolean isShared =
+          owner != null
+              && !owner.equals(api.realm())
+              && !List.of(owner, api.realm()).contains(context.masterRealm());
+      if (isShared) {
+        edit.warn(
+            "the host "
+                + host
+                + " belongs to the realm "
+                + owner
+                + "; with this API, all realms can use it");
+      }
+    }
   }
 
   /** Omits distant APIs, unless a path is contested: any API can then decide who serves it. */
   private State stateAround(List<Specification> added, Edit<Specification> edit) {
     if (!state.claims.isUncontested()) {
-      return edit.isPreview() ? State.of(edit.existing()) : state;
+      return edit.isPreview() ? State.of(edit.existing(), context.masterRealm()) : state;
     }
     PathRegion region = PathRegion.around(added);
-    return State.of(edit.existing().stream().filter(it -> region.touches(it.content())).toList());
+    return State.of(
+        edit.existing().stream().filter(it -> region.touches(it.content())).toList(),
+        context.masterRealm());
   }
 
   @Override

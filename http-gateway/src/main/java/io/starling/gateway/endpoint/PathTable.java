@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +97,22 @@ public final class PathTable {
 
   /** The paths of all hosts that have a name, for who wants a path of any host. */
   private final Node named = new Node();
+
+  private final BiPredicate<Endpoint, String> answers;
+
+  /** Creates a table in which the endpoints of {@link #ANY_HOST} answer on all hosts. */
+  public PathTable() {
+    this((_, _) -> true);
+  }
+
+  /**
+   * Creates an empty table.
+   *
+   * @param answers whether an endpoint of {@link #ANY_HOST} answers on a host
+   */
+  public PathTable(BiPredicate<Endpoint, String> answers) {
+    this.answers = answers;
+  }
 
   /** Adds an endpoint; {@link #conflict} tells before whether it may be. */
   public void add(String host, Place place) {
@@ -202,7 +219,11 @@ public final class PathTable {
 
   private @Nullable Match find(String host, Search search) {
     Match found = find(hosts.get(host), search, 0, new ArrayList<>());
-    return found != null ? found : find(hosts.get(ANY_HOST), search, 0, new ArrayList<>());
+    if (found != null) {
+      return found;
+    }
+    found = find(hosts.get(ANY_HOST), search, 0, new ArrayList<>());
+    return found != null && answers.test(found.place.endpoint, host) ? found : null;
   }
 
   private static @Nullable Match find(

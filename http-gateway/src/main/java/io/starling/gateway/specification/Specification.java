@@ -1,5 +1,6 @@
 package io.starling.gateway.specification;
 
+import io.starling.gateway.endpoint.PathPattern;
 import io.starling.gateway.endpoint.PathTable;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param since when it was loaded first
  * @param document gives it as it was loaded; it is seldom asked for, and not kept in this form
  * @param hosts that it serves
+ * @param isConfined whether it has no host, and does not answer on the hosts of other realms
+ * @param bases the base paths of its active versions that begin with a fixed segment
  * @param places what it serves
  */
 public record Specification(
@@ -25,10 +28,15 @@ public record Specification(
     Instant since,
     Supplier<Map<String, @Nullable Object>> document,
     List<String> hosts,
+    boolean isConfined,
+    List<PathPattern> bases,
     List<PathTable.Place> places) {
 
   /** The key that says which paths of an API others serve. */
   public static final String REFUSED = "refused";
+
+  /** The key of {@link #isConfined}. */
+  public static final String CONFINED = "confined";
 
   /** What it is kept by. */
   public record Key(String id, Uri realm) {}
@@ -37,15 +45,28 @@ public record Specification(
     return new Key(id, realm);
   }
 
+  /** Returns whether it is for all hosts. */
+  public boolean hasNoHost() {
+    return hosts.contains(PathTable.ANY_HOST);
+  }
+
+  /** Returns this API, kept off the hosts of other realms. */
+  public Specification confined() {
+    Map<String, @Nullable Object> marked = new LinkedHashMap<>(document.get());
+    marked.put(CONFINED, true);
+    return new Specification(id, realm, since, () -> marked, hosts, true, bases, places);
+  }
+
   /** Returns this API with the document as its author wrote it, whose secrets are only named. */
   public Specification writtenAs(Map<String, @Nullable Object> written) {
     Map<String, @Nullable Object> shown = new LinkedHashMap<>(document.get());
     shown.replaceAll((key, value) -> value instanceof Map ? written.get(key) : value);
-    return new Specification(id, realm, since, () -> shown, hosts, places);
+    return new Specification(id, realm, since, () -> shown, hosts, isConfined, bases, places);
   }
 
   /** Returns the same as the store has it. */
   public Specification keptAs(String text, Instant time) {
-    return new Specification(id, realm, time, () -> KeptApi.of(text).document(), hosts, places);
+    return new Specification(
+        id, realm, time, () -> KeptApi.of(text).document(), hosts, isConfined, bases, places);
   }
 }

@@ -78,6 +78,7 @@ public final class SpecificationReader {
   private final Surroundings surroundings;
   private final Findings findings;
   private final List<Place> places = new ArrayList<>();
+  private final List<PathPattern> bases = new ArrayList<>();
   private String id = "";
   private Uri realm = Uri.of("none");
 
@@ -113,6 +114,10 @@ public final class SpecificationReader {
       at.report(
           WARNING, Compatibility.KEY, "the only supported value is bondy; this value is ignored");
     }
+    boolean hasNoHost = api.host().equals(PathTable.ANY_HOST);
+    if (api.confined() && !hasNoHost) {
+      at.report(WARNING, Specification.CONFINED, "has no effect on an API with a host");
+    }
     refuseMisplaced(api.security(), at, "into defaults");
     api.versions().values().forEach(version -> version(version, level.below(version)));
     level.reportUnreadDefaults();
@@ -127,7 +132,15 @@ public final class SpecificationReader {
     if (!realm.text().equals(api.realmUri())) {
       document.put("realm_uri", realm.text());
     }
-    return new Specification(id, realm, Instant.EPOCH, () -> document, hosts, List.copyOf(places));
+    return new Specification(
+        id,
+        realm,
+        Instant.EPOCH,
+        () -> document,
+        hosts,
+        api.confined() && hasNoHost,
+        List.copyOf(bases),
+        List.copyOf(places));
   }
 
   /** An API without an id, as in old files of Bondy, has its name or else its realm for one. */
@@ -190,6 +203,17 @@ public final class SpecificationReader {
         .forEach((path, endpoint) -> place(base + "/" + path, endpoint, at));
     if (!version.isActive()) {
       places.subList(before, places.size()).clear();
+    }
+    if (places.size() > before) {
+      addBases(base);
+    }
+  }
+
+  private void addBases(String base) {
+    try {
+      PathPattern.parse(base).stream().filter(PathPattern::beginsWithWord).forEach(bases::add);
+    } catch (IllegalArgumentException malformed) {
+      // Its paths have reported that, unless they close a bracket that it opens.
     }
   }
 

@@ -130,6 +130,19 @@ public final class DocumentEditor<T> {
     return (call == null ? request.realm() : call.call().realm()).equals(context.masterRealm());
   }
 
+  /** Returns whether a request comes from neither the master realm nor the configuration. */
+  public boolean isFromTenant(Request request) {
+    return request.call() != null && !isFromMaster(request);
+  }
+
+  /** Returns whether a tenant loads a new document, or one that differs from the stored one. */
+  public boolean isChangeByTenant(Edit<T> edit) {
+    Document<T> before = edit.before();
+    return edit.action() == Action.LOAD
+        && isFromTenant(edit.request())
+        && (before == null || !changedKeys(before, edit.document()).isEmpty());
+  }
+
   /**
    * Creates or replaces documents.
    *

@@ -1,0 +1,243 @@
+package io.starling.gateway.api;
+
+import static io.starling.kit.testing.SmallNode.outcome;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import io.starling.kit.testing.SmallNode;
+import io.starling.testing.FullTier;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The hosts and base paths of tenants whose own administrators load APIs. */
+@FullTier
+class TenantHostsTest {
+
+  private static final String REALM =
+      """
+        - uri: %s
+          users: [{username: admin, password: of the admin}]
+          sources: [{usernames: all, authmethod: wampcra}]
+          grants: [{permissions: [wamp.call], roles: [admin], uri: starling., match: prefix}]
+      """;
+  private static final String REALMS =
+      "realms:\n" + REALM.formatted("acme") + REALM.formatted("globex") + REALM.formatted("hooli");
+
+  private static final String OWN_HOST = "{realm}.example.com";
+  private static final String SHARED = "api.example.com";
+  private static final String NO_HOST = "_";
+  private static final String NOBODY = "nobody";
+
+  private SmallNode node;
+  private WampClient acme;
+  private WampClient globex;
+  private WampClient hooli;
+  private WampClient master;
+
+  @BeforeEach
+  void start() {
+    join(GatewayNode.start(REALMS));
+  }
+
+  private void join(SmallNode started) {
+    node = started;
+    acme = node.join("acme", Authentication.wampCra("admin", "of the admin"));
+    globex = node.join("globex", Authentication.wampCra("admin", "of the admin"));
+    hooli = node.join("hooli", Authentication.wampCra("admin", "of the admin"));
+    master = node.joinAsRoot();
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  /** Returns an API that answers with the name of its realm. Its id follows from its place. */
+  private static String api(String realm, String host, String base, String path) {
+    return """
+    {id: "%1$s %2$s %3$s", realm_uri: %1$s, %5$s versions: {"1": {base_path: "%3$s", paths: {
+      "%4$s": {get: {action: {type: static}, response: {on_result: {body: %1$s}}}}}}}}
+    """
+        .formatted(realm, host, base, path, host.equals(NO_HOST) ? "" : "host: '" + host + "',");
+  }
+
+  private static void loads(WampClient client, String api) {
+    assertThat(tries(client, api)).startsWith("done");
+  }
+
+  private static String tries(WampClient client, String api) {
+    return outcome(client, "starling.api.load", "# YAML\n" + api);
+  }
+
+  /** Returns the realm that answers a request. */
+  private String at(String host, String path) throws IOException {
+    URI address = URI.create("http://" + node.listeners().get("http").getFirst());
+    try (Socket socket = new Socket(address.getHost(), address.getPort())) {
+      String request = "GET %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n";
+      socket.getOutputStream().write(request.formatted(path, host).getBytes(UTF_8));
+      String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+      return response.startsWith("HTTP/1.1 404")
+          ? NOBODY
+          : response.split("\r\n\r\n", 2)[1].replace("\"", "");
+    }
+  }
+
+  @Test
+  void anApiWithoutHostDoesNotAnswerOnAnotherTenantsHost() throws IOException {
+    loads(globex, api("globex", NO_HOST, "/early", "/login"));
+    loads(acme, api("acme", OWN_HOST, "/api", "/orders"));
+    loads(globex, api("globex", OWN_HOST, "/api", "/orders"));
+    loads(globex, api("globex", NO_HOST, "/api", "/login"));
+
+    for (int run = 0; run < 2; run++) {
+      assertThat(at("acme.example.com", "/api/login")).isEqualTo(NOBODY);
+      assertThat(at("ACME.example.com.:443", "/api/login")).isEqualTo(NOBODY);
+      assertThat(at("acme.example.com", "/early/login")).isEqualTo(NOBODY);
+      assertThat(at("acme.example.com", "/api/orders")).isEqualTo("acme");
+      assertThat(at("globex.example.com", "/api/orders")).isEqualTo("globex");
+      assertThat(at("globex.example.com", "/api/login")).isEqualTo("globex");
+      assertThat(at("localhost", "/api/login")).isEqualTo("globex");
+      join(node.restart());
+    }
+  }
+
+  @Test
+  void onlyTheMasterRealmLiftsAConfinement() throws IOException {
+    loads(acme, api("acme", OWN_HOST, "/api", "/orders"));
+    String api = api("globex", NO_HOST, "/a", "/x");
+    String free = api.replace("versions", "confined: false, versions");
+    loads(globex, free);
+    loads(master, api);
+
+    assertThat(at("acme.example.com", "/a/x")).isEqualTo(NOBODY);
+    assertThat(outcome(globex, "starling.api.get", "globex _ /a")).contains("confined=true");
+    loads(master, free);
+    assertThat(at("acme.example.com", "/a/x")).isEqualTo("globex");
+  }
+
+  @Test
+  void anApiOfTheMasterRealmAnswersOnAllHostsUntilATenantEditsIt() throws IOException {
+    loads(acme, api("acme", OWN_HOST, "/api", "/orders"));
+    loads(master, api("globex", NO_HOST, "/status", "/now"));
+    loads(globex, api("globex", NO_HOST, "/status", "/now"));
+    assertThat(at("acme.example.com", "/status/now")).isEqualTo("globex");
+
+    loads(globex, api("globex", NO_HOST, "/status", "/login"));
+    assertThat(at("acme.example.com", "/status/login")).isEqualTo(NOBODY);
+  }
+
+  @Test
+  void onlyTheMasterRealmNamesTheHostOfAnotherRealm() throws IOException {
+    loads(acme, api("acme", "shop.test", "/api", "/orders"));
+    loads(acme, api("acme", "shop.test", "/more", "/orders"));
+
+    assertThat(tries(globex, api("globex", "[www.]Shop.test", "/login", "/now")))
+        .contains("the host shop.test belongs to another realm")
+        .doesNotContain("acme");
+    assertThat(at("shop.test", "/login/now")).isEqualTo(NOBODY);
+
+    assertThat(tries(master, api("globex", "shop.test", "/login", "/now")))
+        .startsWith("done")
+        .contains("the host shop.test belongs to the realm acme");
+    loads(globex, api("globex", "shop.test", "/login", "/later"));
+    assertThat(at("shop.test", "/login/later")).isEqualTo("globex");
+  }
+
+  @Test
+  void aHostIsNotSharedBecauseTheMasterRealmHasAnApiThere() throws IOException {
+    loads(acme, api("acme", "shop.test", "/api", "/orders"));
+    loads(master, api("starling.master", "shop.test", "/status", "/now"));
+    loads(master, api("starling.master", "admin.test", "/status", "/now"));
+    loads(globex, api("globex", NO_HOST, "/login", "/now"));
+
+    for (String host : new String[] {"shop.test", "admin.test"}) {
+      assertThat(tries(globex, api("globex", host, "/b", "/x"))).contains("belongs to another");
+      assertThat(at(host, "/login/now")).isEqualTo(NOBODY);
+    }
+    loads(acme, api("acme", "shop.test", "/more", "/orders"));
+  }
+
+  @Test
+  void aTenantCannotTakeAHostBeforeTheRealmWhoseNameItHas() {
+    assertThat(tries(globex, api("globex", "www.acme.example.com", "/login", "/now")))
+        .contains("the host www.acme.example.com belongs to another realm");
+    loads(acme, api("acme", "[www.]" + OWN_HOST, "/api", "/orders"));
+  }
+
+  @Test
+  void aTenantCannotTakeTheHostOnWhichOthersAnswerWithoutNamingIt() throws IOException {
+    loads(acme, api("acme", NO_HOST, "/{realm}", "/orders"));
+
+    assertThat(tries(globex, api("globex", SHARED, "/{realm}", "/orders")))
+        .contains("other realms may be using the host " + SHARED);
+    assertThat(at(SHARED, "/acme/orders")).isEqualTo("acme");
+    loads(globex, api("globex", OWN_HOST, "/api", "/orders"));
+    loads(acme, api("acme", "shop.test", "/api", "/orders"));
+  }
+
+  @Test
+  void tenantsShareAHostBelowTheirOwnBasePaths() throws IOException {
+    loads(master, api("acme", SHARED, "/v2/{realm}", "/orders"));
+    loads(master, api("globex", SHARED, "/v2/{realm}", "/orders"));
+    loads(hooli, api("hooli", SHARED, "/v2/{realm}", "/orders"));
+    assertThat(at(SHARED, "/v2/hooli/orders")).isEqualTo("hooli");
+
+    for (String base : new String[] {"/{realm}", "/api/{realm}"}) {
+      loads(acme, api("acme", NO_HOST, base, "/orders"));
+      loads(globex, api("globex", NO_HOST, base, "/orders"));
+      loads(globex, api("globex", NO_HOST, base, "/:item/price"));
+      assertThat(at(SHARED, base.replace("{realm}", "acme") + "/orders")).isEqualTo("acme");
+    }
+  }
+
+  @Test
+  void aTenantClaimsNothingBelowAnotherRealmsBasePath() {
+    loads(master, api("acme", NO_HOST, "/api/{realm}", "/orders"));
+    loads(master, api("acme", SHARED, "/v2/{realm}", "/orders"));
+    loads(master, api("hooli", SHARED, "/v2/{realm}", "/orders"));
+
+    for (String api :
+        new String[] {
+          api("globex", NO_HOST, "/api/acme", "/login"),
+          api("globex", NO_HOST, "/api/acme/globex", "/login"),
+          api("globex", NO_HOST, "/", "/api/acme/login"),
+          api("globex", NO_HOST, "/", "/api/acme"),
+          api("globex", NO_HOST, "/", "/api/:any/login"),
+          api("globex", NO_HOST, "/api", "/login"),
+          api("globex", NO_HOST, "/v2/acme", "/login"),
+          api("globex", SHARED, "/v2/acme", "/login"),
+          api("globex", SHARED, "/api/acme", "/login"),
+          api("globex", "unnamed.test", "/api/acme", "/login")
+        }) {
+      assertThat(tries(globex, api)).as(api).contains("overlaps the base path of another realm");
+    }
+    loads(globex, api("globex", NO_HOST, "/api/acme2", "/login"));
+    loads(master, api("globex", NO_HOST, "/api/acme", "/login"));
+  }
+
+  @Test
+  void theLongestBasePathDecides() {
+    loads(master, api("hooli", NO_HOST, "/api", "/status"));
+    loads(master, api("acme", NO_HOST, "/api/{realm}", "/orders"));
+
+    loads(acme, api("acme", NO_HOST, "/api/{realm}", "/invoices"));
+    loads(hooli, api("hooli", NO_HOST, "/api", "/version"));
+    loads(globex, api("globex", OWN_HOST, "/api", "/orders"));
+    assertThat(tries(acme, api("acme", NO_HOST, "/", "/api/login"))).contains("overlaps");
+    assertThat(tries(hooli, api("hooli", NO_HOST, "/api", "/acme/login"))).contains("overlaps");
+  }
+
+  @Test
+  void realmsThatTheMasterRealmHasGivenOneBasePathKeepIt() {
+    loads(master, api("acme", NO_HOST, "/api", "/orders"));
+    loads(master, api("globex", NO_HOST, "/api", "/prices"));
+
+    loads(globex, api("globex", NO_HOST, "/api", "/stock"));
+  }
+}
