@@ -172,6 +172,11 @@ public final class AdminProcedures implements Services {
     eventArchive = events;
   }
 
+  /** Returns the check that every change of histories must pass. */
+  public LossGuard lossGuard() {
+    return guard;
+  }
+
   private List<HistoryReader> readersIn(Uri realm) {
     return historyReaders.apply(realm);
   }

@@ -168,6 +168,11 @@ public final class LocalLog {
     return Math.max(first(), Math.min(firstHeldFromExpiry(), journal.since(unixMillis)));
   }
 
+  /** Returns the number of the first entry that a limit of bytes would leave. */
+  public long firstWithin(long bytes) throws IOException {
+    return journal.firstWithin(bytes);
+  }
+
   /** Returns the number of the first entry with at least this time, or of the next entry. */
   public long firstSince(long unixMillis) throws IOException {
     return journal.since(unixMillis);
