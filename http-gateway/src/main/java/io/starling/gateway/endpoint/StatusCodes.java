@@ -24,7 +24,7 @@ public record StatusCodes(Map<?, ?> byError) {
 
   /** Returns the status of an error. */
   public int of(String error) {
-    return orElse(byError.get(error), ErrorStatus.OTHER);
+    return orElse(byError.get(error), ErrorStatus.ofGateway(error));
   }
 
   /** Returns the status of an error of a publication. A sender takes any 2xx for stored. */

@@ -14,6 +14,8 @@ public final class ErrorStatus {
   /** Of errors that have no other. */
   public static final int OTHER = 500;
 
+  private static final String OWN_PREFIX = "starling.error.";
+
   /** By the last component of the error, whoever made it. */
   private static final Map<String, Integer> USUAL = new HashMap<>();
 
@@ -26,39 +28,50 @@ public final class ErrorStatus {
           "wamp.error.authentication_failed", 401L,
           "wamp.error.authorization_failed", 500L,
           "wamp.error.canceled", 400L,
-          "wamp.error.feature_not_supported", 501L,
-          "wamp.error.invalid_payload", 400L,
           "wamp.error.no_available_callee", 502L,
+          "wamp.error.no_such_session", 500L,
           "wamp.error.protocol_violation", 400L);
 
   static {
     put(400, 400, "wamp.error.invalid_argument", "wamp.error.invalid_uri");
     put(400, 400, "wamp.error.option_not_allowed");
-    put(400, OTHER, "starling.error.invalid_ticket");
+    put(400, "starling.error.invalid_ticket");
     put(403, 403, "wamp.error.not_authorized", "wamp.error.authorization_failed");
-    put(403, OTHER, "starling.error.bad_password");
+    put(403, "starling.error.bad_password");
     put(404, 400, "wamp.error.no_such_role");
     put(404, 404, "starling.error.no_such_task", "bondy.error.not_found");
-    put(404, OTHER, "starling.error.not_found", "starling.error.no_kafka");
+    put(404, 404, "wamp.error.no_such_session");
+    put(404, "starling.error.not_found", "starling.error.no_kafka");
     put(404, 501, "wamp.error.no_such_procedure");
     put(404, 502, "wamp.error.no_such_realm", "wamp.error.no_such_registration");
     put(404, 502, "wamp.error.no_such_subscription");
     put(409, 400, "bondy.error.already_exists", "wamp.error.procedure_already_exists");
-    put(409, OTHER, "starling.error.active_users", "starling.error.conflict");
+    put(409, "starling.error.active_users", "starling.error.conflict");
+    put(409, "starling.error.stale_revision");
+    put(410, "starling.error.events_forgotten");
     put(413, 413, "wamp.error.payload_size_exceeded");
     put(429, 429, "starling.error.limit_exceeded", "starling.error.rate_limited");
     put(OTHER, 400, "bondy.error.badarg", "wamp.error.option_disallowed.disclose_me");
+    put(OTHER, 400, "wamp.error.invalid_payload");
     put(OTHER, 422, "starling.error.key_conflict");
-    put(OTHER, 501, "starling.error.not_durable");
+    put(OTHER, 501, "starling.error.not_durable", "wamp.error.feature_not_supported");
     put(OTHER, 502, "bondy.error.bad_gateway", "wamp.error.network_failure");
     put(OTHER, 502, "wamp.error.no_eligible_callee");
-    put(503, OTHER, "starling.error.audit_failed", "starling.error.storage_failed");
+    put(502, "starling.error.bad_gateway", "starling.error.attempts_exhausted");
+    put(503, "starling.error.audit_failed", "starling.error.storage_failed");
+    put(503, "starling.error.clocks_differ");
     put(503, 502, "wamp.error.canceled");
     put(503, 503, "wamp.error.no_available_callee", "wamp.error.unavailable");
     put(504, 504, "bondy.error.timeout", "wamp.error.timeout");
+    put(504, "starling.error.deadline_exceeded");
   }
 
   private ErrorStatus() {}
+
+  /** Sets the status that some of Starling's own errors have everywhere. */
+  private static void put(int status, String... errors) {
+    put(status, OTHER, errors);
+  }
 
   private static void put(int usual, int ofGateway, String... errors) {
     for (String error : errors) {
@@ -87,6 +100,15 @@ public final class ErrorStatus {
    */
   public static Map<String, Long> ofGateway() {
     return Collections.unmodifiableMap(OF_GATEWAY);
+  }
+
+  /** Returns the gateway's status of an error that a specification gives none. */
+  public static int ofGateway(String error) {
+    Long listed = OF_GATEWAY.get(error);
+    if (listed != null) {
+      return listed.intValue();
+    }
+    return error.startsWith(OWN_PREFIX) ? of(nameOf(error)) : OTHER;
   }
 
   /** Returns the statuses that Bondy Connect has, by the URI of the error. */

@@ -2,7 +2,10 @@ package io.starling.kit.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.router.port.KnownErrors;
 import io.starling.wamp.uri.Uri;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,16 +22,40 @@ class ErrorStatusTest {
     "wamp.error.canceled, 503, 502",
     "wamp.error.network_failure, 500, 502",
     "starling.error.limit_exceeded, 429, 429",
-    "starling.error.storage_failed, 503, 500",
-    "starling.error.no_such_user, 404, 500",
-    "starling.error.not_found, 404, 500",
-    "starling.error.no_kafka, 404, 500",
-    "starling.error.conflict, 409, 500",
+    "starling.error.storage_failed, 503, 503",
+    "starling.error.no_such_user, 404, 404",
+    "starling.error.not_found, 404, 404",
+    "starling.error.no_kafka, 404, 404",
+    "starling.error.conflict, 409, 409",
+    "starling.error.bad_gateway, 502, 502",
     "com.shop.error.timeout, 504, 500",
     "com.shop.error.sold_out, 500, 500"
   })
   void eachSurfaceKeepsItsOwn(String error, int usual, int ofGateway) {
     assertThat(ApiError.of(Uri.of(error), "").status()).isEqualTo(usual);
-    assertThat(ErrorStatus.ofGateway().getOrDefault(error, 500L)).isEqualTo(ofGateway);
+    assertThat(ErrorStatus.ofGateway(error)).isEqualTo(ofGateway);
+  }
+
+  /** A new error needs a status in the gateway, or a reason here. */
+  @Test
+  void noErrorOfTheRouterGets500ByOversight() {
+    String ofTheServer = "backup_failed history_unreadable internal_error runtime_error";
+    String byStatusOfPublication = "deferred kafka_failed";
+    // A call ends with these only if the callee passes on the failure of its own session.
+    String ofSessions =
+        "authentication_denied authentication_failed authentication_required authorization_denied"
+            + " no_auth_method no_matching_auth_method no_such_principal not_resumable"
+            + " procedure_exists_with_different_invocation_policy protocol_violation unregistered"
+            + " unsubscribed";
+    String ofWorkers = "pause reject retry";
+    String ofCommands = "command_failed not_sent others wrong_payload";
+
+    assertThat(KnownErrors.ALL.stream().map(Uri::text))
+        .filteredOn(error -> ErrorStatus.ofGateway(error) == 500)
+        .map(ErrorStatus::nameOf)
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(ofTheServer, byStatusOfPublication, ofSessions, ofWorkers, ofCommands)
+                .flatMap(names -> Stream.of(names.split(" ", -1)))
+                .toList());
   }
 }
