@@ -44,7 +44,7 @@ class AccessLogTest {
       realms:
         - uri: com.shop
           authmethods: [password]
-          users: [{username: 'a"n', password: hush-hush}]
+          users: [{username: 'a"n\\', password: hush-hush}]
           sources: [{usernames: all, authmethod: password}]
       """;
 
@@ -106,14 +106,14 @@ class AccessLogTest {
   @Test
   void aRequestHasItsIdRouteAndUserButNothingThatTheClientWrote() throws IOException {
     String head =
-        ask("GET /own/secret?key=secret", "X-Request-Id: secret", basic("a\"n:hush-hush"));
+        ask("GET /own/secret?key=secret", "X-Request-Id: secret", basic("a\"n\\:hush-hush"));
 
     assertThat(line())
         .containsPattern(
             "INFO  access - a request ended request=\""
                 + idIn(head)
                 + "\" method=\"GET\" realm=\"com.shop\" api=\"shop\" route=\"/own/:key\""
-                + " user=\"a%22n\" address=\"127.0.0.1\" status=\"204\" millis=\"[\\d.]+\""
+                + " user=\"a%22n%5C\" address=\"127.0.0.1\" status=\"204\" millis=\"[\\d.]+\""
                 + " complete=\"true\"$")
         .doesNotContain("secret");
   }

@@ -79,8 +79,8 @@ final class AccessEntry implements ResponseWatcher {
         .log("a request ended");
   }
 
-  /** The log escapes control characters, but a quote would let a name forge fields. */
+  /** The log escapes control characters, but quotes and backslashes could forge fields. */
   private static String quotable(String name) {
-    return name.replace("\"", "%22");
+    return name.replace("\"", "%22").replace("\\", "%5C");
   }
 }
