@@ -28,6 +28,7 @@ import io.starling.gateway.endpoint.SentSecrets;
 import io.starling.gateway.endpoint.SignatureCheck;
 import io.starling.gateway.http.Bodies;
 import io.starling.gateway.http.Preference;
+import io.starling.gateway.http.Target;
 import io.starling.gateway.oauth.TokenIssuer;
 import io.starling.gateway.specification.TaskPaths;
 import io.starling.kit.endpoint.Answer;
@@ -63,6 +64,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -78,13 +80,18 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // Each step tells of its failure itself.
 final class ApiRequest {
 
-  /** What requests are served with. */
+  /**
+   * What requests are served with.
+   *
+   * @param serves whether an API of a realm serves a target
+   */
   record Services(
       Door door,
       TokenIssuer tokens,
       Function<Uri, Upstreams> upstreams,
       Function<Uri, NamedSecrets> secrets,
-      Losses losses) {}
+      Losses losses,
+      BiPredicate<Uri, Target> serves) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(ApiRequest.class);
 
@@ -487,7 +494,7 @@ final class ApiRequest {
             path,
             pattern.restOf(path),
             exchange.rawQuery(),
-            ProxyHeaders.of(exchange, forward, operation.onResult()),
+            ProxyHeaders.of(exchange, forward, operation),
             octets);
     Upstreams.Request sent = Forwarding.request(forward, context, came);
     if (trace != null) {
@@ -501,9 +508,10 @@ final class ApiRequest {
       sent.headers().set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.IDENTITY);
     }
     Relocation relocation =
-        new Relocation(forward.upstream(), exchange.scheme(), path, sent.target());
+        new Relocation(forward.upstream(), exchange.scheme(), path, sent.target(), this::isServed);
+    Responder relay = responder.withCors(forward.cors());
     FlowingAnswer flowing =
-        new FlowingAnswer(responder, operation, relocation, sent.timeout(), secrets);
+        new FlowingAnswer(relay, operation, relocation, sent.timeout(), secrets);
     if (body != null) {
       body.forget();
     }
@@ -522,6 +530,7 @@ final class ApiRequest {
             step(
                 () ->
                     forwarded(
+                        relay,
                         secrets.hiddenIn(Forwarding.filtered(operation, relocation, response))));
           } else {
             LOG.atDebug().setCause(failure).log("an upstream service failed");
@@ -530,7 +539,12 @@ final class ApiRequest {
         });
   }
 
-  private void forwarded(Upstreams.Response response) {
+  private boolean isServed(String otherPath) {
+    Target target = Target.of(responder.exchange().scheme(), headers, otherPath);
+    return services.serves().test(endpoint.realm(), target);
+  }
+
+  private void forwarded(Responder relay, Upstreams.Response response) {
     boolean isError = Forwarding.isError(response.status());
     isDone = Forwarding.isDone(response);
     Reply reply = Forwarding.reply(operation, response.status());
@@ -539,7 +553,7 @@ final class ApiRequest {
           "action", Map.of(isError ? "error" : "result", Forwarding.facts(response, workBudget)));
     }
     respond(
-        () -> responder.respond(Forwarding.answer(reply, context, response, Bodies.JSON)),
+        () -> relay.respond(Forwarding.answer(reply, context, response, Bodies.JSON)),
         () -> {},
         isError ? Forwarding.errorOf(response) : internalError());
   }

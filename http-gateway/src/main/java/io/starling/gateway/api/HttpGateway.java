@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.expression.MemoryLimit;
+import io.starling.gateway.endpoint.CorsPolicy;
 import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
@@ -14,6 +15,7 @@ import io.starling.gateway.endpoint.Forwarding;
 import io.starling.gateway.endpoint.PathTable;
 import io.starling.gateway.endpoint.ProxyHeaders;
 import io.starling.gateway.endpoint.RequestFacts;
+import io.starling.gateway.endpoint.ServicePreflight;
 import io.starling.gateway.http.Bodies;
 import io.starling.gateway.http.Preference;
 import io.starling.gateway.http.Target;
@@ -132,7 +134,8 @@ public final class HttpGateway implements AutoCloseable {
             surroundings.tokens(),
             this::upstreamsOf,
             surroundings.secrets(),
-            surroundings.losses());
+            surroundings.losses(),
+            this::serves);
     this.specifications =
         new Specifications(
             surroundings.documents(),
@@ -175,6 +178,12 @@ public final class HttpGateway implements AutoCloseable {
     return alike.size() == 1 ? alike.getFirst() : null;
   }
 
+  private boolean serves(Uri realm, Target target) {
+    PathTable.Match match =
+        specifications.table().find(target.host(), target.scheme(), target.segments());
+    return match != null && match.place().endpoint().realm().equals(realm);
+  }
+
   private Upstreams upstreamsOf(Uri realm) {
     return upstreamsByRealm.computeIfAbsent(realm, _ -> upstreams.withOwnConnections());
   }
@@ -202,7 +211,7 @@ public final class HttpGateway implements AutoCloseable {
 
   private void handle(HttpRoutes routes, @Nullable FileDirectory rootFiles, HttpExchange exchange) {
     AccessEntry access = new AccessEntry(exchange);
-    Responder responder = new Responder(exchange, access, Bodies.JSON, _ -> {}, false);
+    Responder responder = new Responder(exchange, access, Bodies.JSON, _ -> {}, CorsPolicy.OPEN);
     try {
       Target target = Target.of(exchange);
       PathTable.Match match =
@@ -264,11 +273,11 @@ public final class HttpGateway implements AutoCloseable {
           span.with("http.response.status_code", status)
               .end(status < FIRST_OF_SERVERS ? null : Integer.toString(status));
         };
-    Responder plain =
-        new Responder(
-            exchange, access, Bodies.JSON, counter, endpoint.security() instanceof Security.Oidc);
+    CorsPolicy cors =
+        endpoint.security() instanceof Security.Oidc ? CorsPolicy.WITH_COOKIE : CorsPolicy.OPEN;
+    Responder plain = new Responder(exchange, access, Bodies.JSON, counter, cors);
     try {
-      serve(exchange, plain, target, match, endpoint);
+      serve(exchange, plain, target, match, ServicePreflight.orElse(endpoint, exchange));
     } catch (ApiError refusal) {
       plain.refuse(refusal);
     } catch (ExpressionException lacking) {
@@ -305,16 +314,13 @@ public final class HttpGateway implements AutoCloseable {
     Map<String, @Nullable Object> request =
         RequestFacts.request(RequestFacts.Sender.of(plain.id(), exchange), target, match);
     String method = exchange.method().name();
-    Operation operation = endpoint.operations().get(method);
+    Operation operation = endpoint.operation(method);
     if (exchange.method().equals(HttpMethod.OPTIONS) && !forwardsOptions(exchange, operation)) {
       plain.allow(
           methods(endpoint),
           operation,
           new Context(Map.of("request", request), new MemoryLimit(HEADERS_MAX)));
       return;
-    }
-    if (operation == null && exchange.method().equals(HttpMethod.HEAD)) {
-      operation = endpoint.operations().get(HttpMethod.GET.name());
     }
     if (operation == null) {
       throw ApiError.otherMethods(method, methods(endpoint));
@@ -337,9 +343,15 @@ public final class HttpGateway implements AutoCloseable {
     String mediaType =
         isForwarded ? Bodies.JSON : acceptable(exchange.headers(), endpoint.media().provides());
     Responder responder =
-        new Responder(exchange, plain.access(), mediaType, plain.answered(), plain.allowsCookies());
+        new Responder(exchange, plain.access(), mediaType, plain.answered(), plain.cors());
     ApiRequest served =
-        new ApiRequest(services, exchange, responder, match.place(), operation, request);
+        new ApiRequest(
+            services,
+            exchange,
+            responder,
+            new PathTable.Place(match.place().pattern(), endpoint),
+            operation,
+            request);
     boolean needsNobody =
         endpoint.security() instanceof Security.Open
             && ((isForwarded && !limitsAnonymous(endpoint.realm()))
@@ -358,11 +370,11 @@ public final class HttpGateway implements AutoCloseable {
     return group != null && !group.limits().equals(Quotas.NONE);
   }
 
-  /** A preflight has no login, and the gateway decides which pages may send requests. */
+  /** An {@code options} operation does not get preflights, because they have no login. */
   private static boolean forwardsOptions(HttpExchange exchange, @Nullable Operation operation) {
     return operation != null
-        && operation.action() instanceof Action.Forward
-        && !Cors.isPreflight(exchange)
+        && operation.action() instanceof Action.Forward forward
+        && (forward.cors() == CorsPolicy.SERVICE_PREFLIGHT || !Cors.isPreflight(exchange))
         && ProxyHeaders.maxForwards(exchange) != 0;
   }
 

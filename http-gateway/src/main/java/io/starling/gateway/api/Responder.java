@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.ExpressionException;
+import io.starling.gateway.endpoint.CorsPolicy;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.gateway.endpoint.Rendered;
@@ -34,14 +35,13 @@ import org.jspecify.annotations.Nullable;
  * @param access has the id of the request, for people who compare the answer with a log
  * @param mediaType of values, unless the answer says another
  * @param answered is told the status
- * @param allowsCookies whether scripts of other origins can send the login cookie
  */
 record Responder(
     HttpExchange exchange,
     AccessEntry access,
     String mediaType,
     IntConsumer answered,
-    boolean allowsCookies) {
+    CorsPolicy cors) {
 
   static final String REQUEST_ID = "X-Request-Id";
   private static final int RETRY_SECONDS = 1;
@@ -53,7 +53,11 @@ record Responder(
 
   /** Returns the same with somebody else who is told the status. */
   Responder withAnswered(IntConsumer other) {
-    return new Responder(exchange, access, mediaType, other, allowsCookies);
+    return new Responder(exchange, access, mediaType, other, cors);
+  }
+
+  Responder withCors(CorsPolicy other) {
+    return new Responder(exchange, access, mediaType, answered, other);
   }
 
   /**
@@ -147,10 +151,7 @@ record Responder(
   /** Adds what all answers have, and counts it. */
   private void complete(HttpResponse response) {
     LoginCookieHeaders.removeFrom(response.headers());
-    if (allowsCookies) {
-      Cors.allowCookies(response.headers(), exchange.headers());
-    }
-    Cors.addTo(response.headers(), exchange.headers());
+    cors.applyTo(response.headers(), exchange.headers());
     response.headers().set(REQUEST_ID, id());
     if (response.status().code() == TOO_MANY
         && !response.headers().contains(HttpHeaderNames.RETRY_AFTER)) {

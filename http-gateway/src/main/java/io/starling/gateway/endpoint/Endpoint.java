@@ -107,10 +107,12 @@ public record Endpoint(
     /**
      * Sends the request to an HTTP service. What is null goes as it came.
      *
-     * @param passed the credentials that the service gets even if the action has {@code headers}
+     * @param passed the client's headers that the service gets even if the action has {@code
+     *     headers}
      * @param dropped the headers with which clients log in, if the service must not get them
      * @param dropsBearerTicket whether a ticket that is sent as a bearer token is removed
      * @param dropsCookies whether cookies are removed in both directions
+     * @param cors applies to the service's responses, and not to the gateway's own errors
      */
     record Forward(
         Upstream upstream,
@@ -125,7 +127,8 @@ public record Endpoint(
         List<String> passed,
         List<String> dropped,
         boolean dropsBearerTicket,
-        boolean dropsCookies)
+        boolean dropsCookies,
+        CorsPolicy cors)
         implements Action {
 
       /** Returns whether nobody asks for more of the body than its octets. */
@@ -148,6 +151,12 @@ public record Endpoint(
         KEYS
       }
     }
+  }
+
+  /** Returns the operation that serves a method. GET serves HEAD too. */
+  public @Nullable Operation operation(String method) {
+    Operation own = operations.get(method);
+    return own == null && method.equals("HEAD") ? operations.get("GET") : own;
   }
 
   /** Returns an endpoint of the same API and with the same security, at another path. */

@@ -38,6 +38,8 @@ public final class Forwarding {
   private static final Expression BODY_OF_REQUEST = new Expression.Path(List.of("request", "body"));
   private static final List<String> BODY_OF_RESULT = List.of("action", "result", "body");
   private static final List<String> BODY_OF_ERROR = List.of("action", "error", "body");
+  private static final Expression STATUS_OF_RESULT =
+      new Expression.Path(List.of("action", "result", "status_code"));
 
   private static final Pattern METHOD = Pattern.compile("[A-Za-z]{1,20}");
 
@@ -256,6 +258,26 @@ public final class Forwarding {
         && reply.uri() == null
         && reply.headers().isConstant()
         && (status == null || status.isConstant());
+  }
+
+  /** Returns whether a reply makes anything of the service's body, other than passing it on. */
+  static boolean readsBody(@Nullable Reply reply) {
+    return reply != null
+        && ((!isUntouched(reply.body()) && needsBody(reply.body()))
+            || needsBody(reply.status())
+            || needsBody(reply.headers())
+            || needsBody(reply.uri()));
+  }
+
+  private static boolean needsBody(@Nullable Expression part) {
+    return part != null && (part.needs(BODY_OF_RESULT) || part.needs(BODY_OF_ERROR));
+  }
+
+  /** Returns whether a 206 or 304 of the service would still be one for the client. */
+  static boolean passesPartialResponse(Reply onResult) {
+    return (onResult.status() == null || onResult.status().equals(STATUS_OF_RESULT))
+        && isUntouched(onResult.body())
+        && !readsBody(onResult);
   }
 
   static boolean isUntouched(Expression body) {

@@ -8,14 +8,18 @@ import io.netty.util.AsciiString;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.gateway.endpoint.Endpoint.Action;
-import io.starling.gateway.endpoint.Endpoint.Reply;
+import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.security.ticket.Tickets;
 import io.starling.transport.http.HttpExchange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which headers pass between a client and a service (RFC 9110, section 7.6). */
@@ -72,7 +76,6 @@ public final class ProxyHeaders {
 
   private static final List<String> OF_RESPONSE_BODY =
       List.of(
-          "accept",
           "accept-encoding",
           "accept-language",
           "if-match",
@@ -82,36 +85,40 @@ public final class ProxyHeaders {
           "if-unmodified-since",
           "range");
 
+  private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9-]");
+
   private ProxyHeaders() {}
 
   /** Returns a request's headers for the next hop, before the specification has set its own. */
-  public static HttpHeaders of(HttpExchange exchange, Action.Forward forward, Reply onResult) {
+  public static HttpHeaders of(HttpExchange exchange, Action.Forward forward, Operation operation) {
     HttpHeaders headers = withoutConnectionOptions(exchange.headers());
     exchange.setForwardingHeaders(headers);
     int forwards = maxForwards(exchange);
     if (forwards > 0) {
       headers.setInt(HttpHeaderNames.MAX_FORWARDS, forwards - 1);
     }
-    boolean passesResponse = Forwarding.isUntouched(onResult.body());
     boolean isRead =
         exchange.method().equals(HttpMethod.GET) || exchange.method().equals(HttpMethod.HEAD);
-    if (isRead && !passesResponse) {
+    if (isRead && !Forwarding.passesPartialResponse(operation.onResult())) {
       CONDITIONAL.forEach(headers::remove);
     }
     return forward.headers() == null || choosesAll(forward.headers())
         ? headers
-        : kept(headers, forward, passesResponse);
+        : kept(headers, forward, operation);
   }
 
   /** Any header can be a credential, so an action with its own headers keeps only known ones. */
-  private static HttpHeaders kept(HttpHeaders all, Action.Forward forward, boolean passesResponse) {
+  private static HttpHeaders kept(HttpHeaders all, Action.Forward forward, Operation operation) {
     List<String> names = new ArrayList<>(OF_PROXY);
     names.addAll(forward.passed());
     if (Forwarding.passesBody(forward)) {
       names.addAll(OF_REQUEST_BODY);
     }
-    if (passesResponse) {
+    if (Forwarding.isUntouched(operation.onResult().body())) {
       names.addAll(OF_RESPONSE_BODY);
+    }
+    if (!Forwarding.readsBody(operation.onResult()) && !Forwarding.readsBody(operation.onError())) {
+      names.add("accept");
     }
     HttpHeaders kept = new DefaultHttpHeaders();
     names.forEach(name -> kept.set(name, all.getAll(name)));
@@ -154,12 +161,16 @@ public final class ProxyHeaders {
   static HttpHeaders toClient(HttpHeaders response) {
     HttpHeaders kept = withoutConnectionOptions(response);
     OF_ONE_HOP.forEach(kept::remove);
+    if (!kept.contains(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN)) {
+      // Services send it to pages that they refuse, too. It must not count for an added origin.
+      kept.remove(HttpHeaderNames.ACCESS_CONTROL_ALLOW_CREDENTIALS);
+    }
     return kept;
   }
 
   private static HttpHeaders specified(Expression said, Context context, HttpHeaders came) {
     if (choosesAll(said)) {
-      return Rendered.headers(said, withHeaders(context, came));
+      return chosen(said, context, RequestFacts.headers(came));
     }
     Object own = said.valueIn(context);
     HttpHeaders sent = came.copy();
@@ -169,10 +180,44 @@ public final class ProxyHeaders {
     return sent.add(Rendered.headers(said, own));
   }
 
-  private static Context withHeaders(Context context, HttpHeaders headers) {
+  /**
+   * Returns the headers that an expression makes of the client's. CGI and WSGI servers read {@code
+   * x_user} as {@code x-user}, so the client's other spellings of a header that the expression sets
+   * or names are removed.
+   */
+  private static HttpHeaders chosen(Expression said, Context context, Map<String, String> came) {
+    Object chosen = said.valueIn(withHeaders(context, came));
+    HttpHeaders sent = Rendered.headers(said, chosen);
+    Set<String> own = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    SentSecrets.addConstants(said, own);
+    if (chosen instanceof Map<?, ?> values) {
+      values.forEach(
+          (name, value) -> {
+            String text = String.valueOf(name);
+            if (value == null) {
+              sent.remove(text);
+            }
+            // By identity, because a client can send the very value that the expression sets.
+            if (value == null || value != came.get(text)) {
+              own.add(text);
+            }
+          });
+    }
+    Set<String> taken = own.stream().map(ProxyHeaders::merged).collect(Collectors.toSet());
+    came.keySet().stream()
+        .filter(name -> taken.contains(merged(name)) && !own.contains(name))
+        .forEach(sent::remove);
+    return sent;
+  }
+
+  private static String merged(String name) {
+    return PUNCTUATION.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("-");
+  }
+
+  private static Context withHeaders(Context context, Map<String, String> headers) {
     Map<?, ?> sent = (Map<?, ?>) Objects.requireNonNull(context.names().get("request"));
     OnDemand request = new OnDemand(RequestFacts.OF_REQUEST, sent::get);
-    request.put("headers", RequestFacts.headers(headers));
+    request.put("headers", headers);
     OnDemand names = new OnDemand(Set.of("security"), context.names()::get);
     names.put("request", request);
     return new Context(names, context.memory());

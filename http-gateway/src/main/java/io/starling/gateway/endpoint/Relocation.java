@@ -2,6 +2,7 @@ package io.starling.gateway.endpoint;
 
 import io.starling.gateway.http.Target;
 import io.starling.kit.http.Upstream;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,15 +14,17 @@ import java.util.regex.Pattern;
  * @param scheme that the client has used, which a service may put before its own address
  * @param path that the client has sent
  * @param target that the service has got, without its base path
+ * @param isServed whether an API of the realm serves a path on the client's host
  */
-public record Relocation(Upstream upstream, String scheme, String path, String target) {
+public record Relocation(
+    Upstream upstream, String scheme, String path, String target, Predicate<String> isServed) {
 
   private static final Pattern URL = Pattern.compile("(?i)(?:(https?):)?//([^/?#]*+)(.*)");
 
   /** Browsers take what follows for a host. */
   private static final Pattern TWO_SLASHES = Pattern.compile("/[/\\\\\\s]");
 
-  /** Returns the location for the client. One that no path of this route leads to is unchanged. */
+  /** Returns the location for the client. One that the gateway would not serve is unchanged. */
   String of(String location) {
     Matcher url = URL.matcher(location);
     if (!url.matches() || !isOfService(url)) {
@@ -37,10 +40,12 @@ public record Relocation(Upstream upstream, String scheme, String path, String t
     if (!url.group(3).replaceFirst("[?#].*|$", "/").startsWith(prefix + "/")) {
       return location;
     }
-    String moved = outer + url.group(3).substring(prefix.length());
-    return !moved.startsWith("/")
-        ? "/" + moved
-        : TWO_SLASHES.matcher(moved).lookingAt() ? "/." + moved : moved;
+    String rest = outer + url.group(3).substring(prefix.length());
+    String moved = rest.startsWith("/") ? rest : "/" + rest;
+    if (!isServed.test(moved.split("[?#]", 2)[0])) {
+      return location;
+    }
+    return TWO_SLASHES.matcher(moved).lookingAt() ? "/." + moved : moved;
   }
 
   private boolean isOfService(Matcher url) {

@@ -58,7 +58,8 @@ public record SentSecrets(
         .toList();
   }
 
-  private static void addConstants(@Nullable Object part, Set<String> constants) {
+  /** Adds the strings that are written in an expression. */
+  static void addConstants(@Nullable Object part, Set<String> constants) {
     switch (part) {
       case String text -> constants.add(text);
       case Map<?, ?> map -> addConstants(map.values(), constants);

@@ -228,6 +228,12 @@ public record ApiKeys(
                   "Whether cookies pass. By default, they do unless `credentials` is `drop`. With"
                       + " `headers`, the service gets them only if this is `pass`.")
           String cookies,
+      @Key(
+              fallback = "gateway",
+              onlyFor = "forward",
+              choices = {"gateway", "service"},
+              doc = "Who answers CORS preflights, and decides which pages can read responses.")
+          String cors,
       Location at) {}
 
   record Response(

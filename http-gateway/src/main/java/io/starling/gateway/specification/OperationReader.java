@@ -9,6 +9,7 @@ import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.Expression.Constant;
 import io.starling.gateway.endpoint.Arguments;
 import io.starling.gateway.endpoint.Conditions;
+import io.starling.gateway.endpoint.CorsPolicy;
 import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
@@ -204,7 +205,15 @@ final class OperationReader {
         passedHeaders(keys),
         droppedHeaders(keys.credentials()),
         keys.credentials().isEmpty() && security instanceof Security.OAuth2,
-        (keys.cookies().isEmpty() ? keys.credentials() : keys.cookies()).equals("drop"));
+        (keys.cookies().isEmpty() ? keys.credentials() : keys.cookies()).equals("drop"),
+        cors(keys));
+  }
+
+  private CorsPolicy cors(ActionKeys keys) {
+    if (keys.cors().equals("service")) {
+      return CorsPolicy.SERVICE;
+    }
+    return security instanceof Security.Oidc ? CorsPolicy.WITH_COOKIE_IF_OPENED : CorsPolicy.OPEN;
   }
 
   private List<String> passedHeaders(ActionKeys keys) {
@@ -214,6 +223,9 @@ final class OperationReader {
     }
     if (keys.cookies().equals("pass")) {
       passed.add("cookie");
+    }
+    if (cors(keys) == CorsPolicy.SERVICE) {
+      passed.add("origin");
     }
     return List.copyOf(passed);
   }

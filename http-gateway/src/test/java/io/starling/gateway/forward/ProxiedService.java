@@ -22,7 +22,8 @@ final class ProxiedService implements AutoCloseable {
    * @param paths of an API with the base path {@code /t}; {@code URL} stands for the service's
    */
   ProxiedService(String paths) throws IOException {
-    service =
+    this(
+        paths,
         UnrulyService.scripted(
             line -> {
               for (Asked asked = line.next(); asked != null; asked = line.next()) {
@@ -30,9 +31,20 @@ final class ProxiedService implements AutoCloseable {
                     "HTTP/1.1 200 OK\r\nLocation: %s\r\nContent-Length: 0\r\n\r\n"
                         .formatted(asked.header("x-location")));
               }
-            });
-    node = GatewayNode.start("{realms: [{uri: shop}], gateway: {forward: {allow: [127.0.0.0/8]}}}");
-    String api = "id: api\nrealm_uri: shop\nversions:\n v1:\n  base_path: /t\n  paths:\n";
+            }));
+  }
+
+  ProxiedService(String paths, UnrulyService service) {
+    this.service = service;
+    node =
+        GatewayNode.start(
+            "{realms: [{uri: shop}, {uri: other}], gateway: {forward: {allow: [127.0.0.0/8]}}}");
+    load("id: api\nrealm_uri: shop", paths);
+  }
+
+  /** Loads an API with the base path {@code /t}. */
+  void load(String keys, String paths) {
+    String api = keys + "\nversions:\n v1:\n  base_path: /t\n  paths:\n";
     node.joinAsRoot()
         .call("starling.api.load", api + paths.replace("URL", service.url()).indent(3))
         .join();

@@ -6,6 +6,7 @@ import io.starling.security.model.Cidr;
 import io.starling.testing.FullTier;
 import io.starling.transport.ProxySettings;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +54,51 @@ class ProxyRulesTest {
         get:
           action: {type: forward, host: "URL", headers: {x-user: ann}, body: text}
           response: {on_result: {body: {all: "{{action.result.body}}"}}}
+      /report: {get: {action: {type: forward, host: "URL", path: /report}}}
+      /status:
+        get: &status
+          action: {type: forward, host: "URL", headers: {x-user: ann}}
+          response: {on_result: {status_code: 200}}
+        put: *status
+      /same-status:
+        get:
+          action: {type: forward, host: "URL", headers: {x-user: ann}}
+          response: {on_result: {status_code: "{{action.result.status_code}}"}}
+      /labeled:
+        get:
+          action: {type: forward, host: "URL", headers: {x-user: ann}}
+          response: {on_result: {headers: {x-label: "{{action.result.body}}"}}}
+      /excused:
+        get:
+          action: {type: forward, host: "URL", headers: {x-user: ann}}
+          response: {on_error: {body: "{{action.error.body.why}}"}}
+      /constant:
+        get:
+          action: {type: forward, host: "URL", headers: {x-user: ann}}
+          response: {on_result: {body: done}}
+      /underscored:
+        get:
+          action: {type: forward, host: "URL", headers: "{{request.headers |> put(x_user, ann)}}"}
+      /nulled:
+        variables: {user: {X-Debug: null}}
+        get: &merging
+          action:
+            type: forward
+            host: "URL"
+            headers: "{{request.headers |> merge({{variables.user}})}}"
+      /merged:
+        variables: {user: {x-user: "{{security.authmethod}}"}}
+        get: *merging
       /secret:
         get: {action: {type: forward, host: "URL", headers: {x-token: k7Qz91xW22}}}
+      """;
+
+  private static final String WHOLE_HOST =
+      """
+      id: whole
+      realm_uri: shop
+      versions:
+        v1: {base_path: /, paths: {"/[...]": {get: {action: {type: forward, host: "URL"}}}}}
       """;
 
   private static final String[] FORGED = {
@@ -73,6 +117,10 @@ class ProxyRulesTest {
   @BeforeAll
   static void start() throws IOException {
     proxy = new ProxiedService(PATHS);
+    String files = "/%s/[...]: {get: {action: {type: static}}}";
+    proxy.load("id: files\nrealm_uri: shop", files.formatted("own-files"));
+    proxy.load("id: far\nrealm_uri: shop\nhost: far.example", files.formatted("far-files"));
+    proxy.load("id: other\nrealm_uri: other", files.formatted("other-files"));
     ProxySettings trusted =
         new ProxySettings(
             Cidr.parse("127.0.0.0/8")::contains,
@@ -184,12 +232,66 @@ class ProxyRulesTest {
         .containsEntry("accept-encoding", "gzip");
   }
 
-  @Test
-  void aBodyThatTheGatewayReadsIsRequestedWhole() throws IOException {
-    String[] conditions = {"If-None-Match: \"a\"", "Range: bytes=0-1"};
+  @ParameterizedTest
+  @CsvSource({
+    "GET /t/same, false, true",
+    "GET /t/set, false, true",
+    "GET /t/same-status, false, true",
+    "PUT /t/status, false, true",
+    "GET /t/excused, false, false",
+    "GET /t/read, true, true",
+    "GET /t/status, true, true",
+    "HEAD /t/status, true, true",
+    "GET /t/constant, true, true",
+    "GET /t/labeled, true, false",
+    "GET /t/own, true, false"
+  })
+  void theServiceIsAskedForAResponseThatTheSpecificationCanUse(
+      String request, boolean isWhole, boolean keepsAccept) throws IOException {
+    List<String> conditions = List.of("if-modified-since", "if-none-match", "if-range", "range");
 
-    assertThat(received("GET /t/read", conditions)).doesNotContainKeys("if-none-match", "range");
-    assertThat(received("GET /t/set", conditions)).containsKeys("if-none-match", "range");
+    Map<String, String> headers =
+        received(
+            request,
+            "Accept: text/html",
+            "If-Modified-Since: Thu, 01 Jan 2026 00:00:00 GMT",
+            "If-None-Match: \"a\"",
+            "If-Range: \"a\"",
+            "Range: bytes=0-1");
+
+    assertThat(conditions.stream().filter(headers::containsKey))
+        .isEqualTo(isWhole ? List.of() : conditions);
+    assertThat(headers.containsKey("accept")).isEqualTo(keepsAccept);
+  }
+
+  @Test
+  void aWriteKeepsItsPrecondition() throws IOException {
+    assertThat(received("PUT /t/status", "If-Match: \"a\"")).containsKey("if-match");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/t/edited, x-user, ann",
+    "/t/underscored, x_user, ann",
+    "/t/merged, x-user, anonymous"
+  })
+  void aHeaderThatTheApiSetsArrivesInOneSpelling(String path, String name, String user)
+      throws IOException {
+    for (String claimed : List.of(user, "eve")) {
+      Map<String, String> headers =
+          received(
+              "GET " + path, "X-User: " + claimed, "X_User: " + claimed, "x.user: eve", "a_b: 1");
+
+      assertThat(headers).containsEntry(name, user).containsEntry("a_b", "1");
+      assertThat(headers.keySet()).filteredOn(it -> it.matches("x.user")).containsExactly(name);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/t/edited", "/t/nulled"})
+  void aHeaderThatTheApiRemovesArrivesInNoSpelling(String path) throws IOException {
+    assertThat(received("GET " + path, "X_Debug: 1", "X-Debug: 1"))
+        .doesNotContainKeys("x_debug", "x-debug");
   }
 
   @Test
@@ -210,6 +312,19 @@ class ProxyRulesTest {
         .contains("access-control-allow-methods");
     assertThat(proxy.send("OPTIONS /t/same", "Max-Forwards: 0")).startsWith("HTTP/1.1 204");
     assertThat(proxy.send("OPTIONS /t/svc")).startsWith("HTTP/1.1 204");
+  }
+
+  @Test
+  void aLocationAtTheRootDoesNotBecomeAnotherHost() throws IOException {
+    try (ProxiedService root = new ProxiedService("/a: {get: {action: {type: static}}}")) {
+      String url = root.service.url();
+      root.node.joinAsRoot().call("starling.api.load", WHOLE_HOST.replace("URL", url)).join();
+
+      assertThat(root.send("GET /a", "X-Location: " + url))
+          .containsIgnoringCase("\r\nlocation: /\r\n");
+      assertThat(root.send("GET /a", "X-Location: " + url + "//other.example"))
+          .containsIgnoringCase("\r\nlocation: /.//other.example\r\n");
+    }
   }
 
   @Test
@@ -239,8 +354,14 @@ class ProxyRulesTest {
           /t/svc/a URL0/api/a URL0/api/a
           /t/svc/a https://other.example/api/a https://other.example/api/a
           /t/same/a URL/t/same/b /t/same/b
-          /t/same/a URL /
-          /t/same/a URL//other.example /.//other.example
+          /t/same/a URL URL
+          /t/same/a URL//other.example URL//other.example
+          /t/report URL/report?page=2 /t/report?page=2
+          /t/report URL/report#top /t/report#top
+          /t/report URL/own-files/7.pdf /t/own-files/7.pdf
+          /t/report URL/files/7.pdf URL/files/7.pdf
+          /t/report URL/far-files/7.pdf URL/far-files/7.pdf
+          /t/report URL/other-files/7.pdf URL/other-files/7.pdf
           """)
   void aLocationAtTheServiceLeadsThroughTheGateway(String path, String sent, String received)
       throws IOException {
