@@ -192,7 +192,7 @@ public final class AgentEndpoint {
     }
     try {
       Uri realm = realm(exchange, settings.path());
-      String header = exchange.headers().get(HttpHeaderNames.AUTHORIZATION);
+      String header = exchange.authorization();
       Credential credential =
           header == null
               ? Credential.anonymous(realm)

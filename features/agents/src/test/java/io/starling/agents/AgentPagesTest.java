@@ -108,6 +108,11 @@ class AgentPagesTest {
   }
 
   @Test
+  void anEmptyAuthorizationHeaderIsNoLogin() throws IOException, InterruptedException {
+    assertThat(ask("named", SHOP, "").statusCode()).isEqualTo(200);
+  }
+
+  @Test
   void aPreflightNeedsNoLogin() throws Exception {
     for (String path : List.of(ENDPOINT, METADATA)) {
       String method = path.equals(ENDPOINT) ? "POST" : "GET";

@@ -136,7 +136,7 @@ final class HttpOperation {
       endpoint.counts().failed(failure);
       throw new ApiError(413, "payload_size_exceeded", String.valueOf(failure.getMessage()));
     }
-    String header = exchange.headers().get(HttpHeaderNames.AUTHORIZATION);
+    String header = exchange.authorization();
     Credential credential =
         header == null
             ? Credential.cookieOrAnonymous(endpoint.realm(), exchange.origin())

@@ -218,6 +218,14 @@ class QueryTest {
   }
 
   @Test
+  void anEmptyAuthorizationHeaderIsNoLogin() {
+    String query = "{\"query\": \"{__typename}\"}";
+
+    assertThat(shop.post("/graphql/open", query, "Authorization", "").statusCode()).isEqualTo(200);
+    assertThat(shop.post("/graphql/shop", query, "Authorization", "").statusCode()).isEqualTo(401);
+  }
+
+  @Test
   void passesTheTraceContextOn() {
     String parent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
     shop.service

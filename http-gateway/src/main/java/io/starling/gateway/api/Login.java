@@ -1,6 +1,5 @@
 package io.starling.gateway.api;
 
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Expression;
 import io.starling.gateway.endpoint.Endpoint;
@@ -36,7 +35,7 @@ record Login(Credential credential, Origin origin, Endpoint endpoint, @Nullable 
    */
   static Login of(Endpoint endpoint, HttpExchange exchange) {
     Uri realm = endpoint.realm();
-    String authorization = exchange.headers().get(HttpHeaderNames.AUTHORIZATION);
+    String authorization = exchange.authorization();
     Origin origin = exchange.origin();
     URI loginUrl = null;
     if (endpoint.security() instanceof Security.Oidc oidc && opensPage(exchange, endpoint)) {

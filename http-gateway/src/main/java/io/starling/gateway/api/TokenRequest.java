@@ -58,7 +58,7 @@ final class TokenRequest {
     this.realm = realm;
     this.action = action;
     this.origin = exchange.origin();
-    this.authorization = exchange.headers().get(HttpHeaderNames.AUTHORIZATION);
+    this.authorization = exchange.authorization();
     this.mediaType =
         MediaTypes.withoutParameters(exchange.headers().get(HttpHeaderNames.CONTENT_TYPE, ""));
     this.body = Body.of(exchange);

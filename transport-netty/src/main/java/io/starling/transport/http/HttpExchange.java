@@ -96,6 +96,12 @@ public final class HttpExchange {
     return request.headers();
   }
 
+  /** Returns the {@code Authorization} header; null if it is missing or empty. */
+  public @Nullable String authorization() {
+    String header = request.headers().get(HttpHeaderNames.AUTHORIZATION, "");
+    return header.isBlank() ? null : header;
+  }
+
   /** Copies the request's body; while the handler is being called. */
   public byte[] body() {
     return ByteBufUtil.getBytes(request.content());

@@ -66,7 +66,7 @@ record Request(
           segments(path),
           exchange.query(),
           emptyParameters(exchange.rawQuery()),
-          exchange.headers().get(HttpHeaderNames.AUTHORIZATION),
+          exchange.authorization(),
           exchange.headers().get(REALM_HEADER),
           ConsoleLogins.Browser.of(exchange),
           MediaTypes.withoutParameters(type),
