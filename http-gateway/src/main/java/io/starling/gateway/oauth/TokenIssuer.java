@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,12 @@ public final class TokenIssuer {
 
   /** The group of users, whom clients ask tokens for. */
   public static final String OWNERS = "resource_owners";
+
+  /**
+   * Scopes that ask for no limit: an empty one, Bondy's, and the standard ones of OpenID Connect.
+   */
+  private static final Set<String> UNLIMITED =
+      Set.of("", "*", "all", "openid", "profile", "email", "address", "phone", "offline_access");
 
   private final SecurityDirectory directory;
   private final RealmKeys keys;
@@ -118,18 +125,31 @@ public final class TokenIssuer {
   }
 
   /**
-   * Returns the groups that a token is limited to, or none for all of its user's. Scopes that name
-   * no group, such as {@code openid}, are ignored (RFC 6749, section 3.3).
+   * Returns the groups that a token is limited to, or none for all of its user's. If the scope
+   * names a group, its other names are ignored (RFC 6749, section 3.3).
    *
    * @param limit the scope of the login; empty for no limit
    */
   private Set<String> narrowed(Uri realm, String username, Set<String> limit, Set<String> asked) {
     Realm found = directory.realm(realm);
-    if (found == null || asked.stream().allMatch(name -> found.effectiveGroup(name) == null)) {
+    if (found == null) {
+      return limit;
+    }
+    // Bondy separates the names with commas.
+    List<String> names =
+        asked.stream()
+            .flatMap(
+                name ->
+                    found.effectiveGroup(name) == null
+                        ? Stream.of(name.split(",", -1))
+                        : Stream.of(name))
+            .toList();
+    if (names.stream()
+        .allMatch(name -> UNLIMITED.contains(name) && found.effectiveGroup(name) == null)) {
       return limit;
     }
     Set<String> granted = new HashSet<>(Roles.groupsWithin(found, username, limit));
-    granted.retainAll(asked);
+    granted.retainAll(Set.copyOf(names));
     if (granted.isEmpty()) {
       throw new OAuthException("invalid_scope", "the scope names no group that this login has");
     }

@@ -142,6 +142,36 @@ class ApiTokensTest {
     }
   }
 
+  @Test
+  void aScopeThatNamesNoGroupIsRefused() {
+    String login = "grant_type=password&username=ann&password=open+sesame";
+    String refresh =
+        "grant_type=refresh_token&refresh_token=" + granted(login).get("refresh_token");
+
+    for (String request : List.of(login, refresh, "grant_type=client_credentials")) {
+      for (String scope : List.of("read", "openid+resource_owner", "*+read")) {
+        assertThat(refused(request + "&scope=" + scope)).as(scope).isEqualTo("400 invalid_scope");
+      }
+    }
+    assertThat(granted(refresh).get("scope")).isEqualTo("resource_owners");
+  }
+
+  @Test
+  void theScopesOfOpenIdLibrariesAndBondysClientsAreAccepted() {
+    String request = "grant_type=client_credentials&scope=";
+
+    for (String scope :
+        List.of(
+            "",
+            "*",
+            "all",
+            "openid+profile++email+address+phone+offline_access",
+            "api_clients,gone",
+            "api_clients+read")) {
+      assertThat(granted(request + scope).get("scope")).as(scope).isEqualTo("api_clients");
+    }
+  }
+
   private int secret(Map<?, ?> tokens) {
     return api.send("GET", "/secret", "", "Authorization", "Bearer " + tokens.get("access_token"))
         .statusCode();
