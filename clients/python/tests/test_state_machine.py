@@ -60,6 +60,18 @@ def test_reconnects_for_ever_through_all_urls_with_jitter():
     assert status(world) == 'connected'
 
 
+def test_the_session_has_the_authextra_of_welcome_and_keeps_it_when_it_resumes():
+    assert connected().engine.connection.state.session.authextra == {}
+    world = World()
+    world.router.welcome['authextra'] = {'name': 'Ann'}
+    world.run(1)
+    world.wire.reset()
+    world.run(1)
+    state = world.engine.connection.state
+    assert (state.resumed, state.session.authextra) == (True, {'name': 'Ann'})
+    assert state.session in {state.session}
+
+
 def test_each_outage_warns_once_for_each_url(caplog):
     world = connected()
     for _ in range(2):

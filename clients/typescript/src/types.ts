@@ -115,6 +115,8 @@ export interface SessionInfo {
   id: number
   authid: string | undefined
   authrole: string | undefined
+  /** What the router adds about the user, such as the `name` of an OpenID login. */
+  authextra: Dictionary
   url: string
 }
 

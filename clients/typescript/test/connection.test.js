@@ -51,6 +51,12 @@ test('trap 2: a token function that hangs or throws fails only its attempt', asy
   assert.match(world.states[2].error.message, /issuer is down/)
 })
 
+test('the session has the authextra of WELCOME', async () => {
+  const app = await new World({ welcome: { authextra: { name: 'Ann' } } }).connect()
+  assert.deepEqual(app.state.session.authextra, { name: 'Ann' })
+  assert.deepEqual((await new World().connect()).state.session.authextra, {})
+})
+
 test('the first failure to connect is reported once, without the secrets in the URL', async () => {
   const world = new World()
   const url = 'ws://ann:secret@a/ws?key=secret'

@@ -146,6 +146,8 @@ class SessionInfo:
     authid: str | None
     authrole: str | None
     url: str
+    authextra: Mapping[str, Any] = dataclasses.field(default_factory=dict, hash=False)
+    """What the router adds about the user, such as the `name` of an OpenID login."""
 
 
 @dataclasses.dataclass(frozen=True, slots=True)

@@ -210,11 +210,11 @@ export class Peer implements ConnectionListener {
   }
 
   #ready(session: Session, resumed: boolean): void {
-    const { authid, authrole } = session.details
+    const { authid, authrole, authextra } = session.details
     this.#isRestored = true
     this.#setState({
       status: 'connected',
-      session: { id: session.id, authid, authrole, url: this.#url },
+      session: { id: session.id, authid, authrole, authextra: authextra ?? {}, url: this.#url },
       resumed,
     })
     this.outbox.open(session)

@@ -239,7 +239,8 @@ class Connection:
                 self._renewal = Renewal(self._host, session, self._login.fresh_credential)
                 self._renewal.schedule(details.get('x_expires_in'))
             self._listener.session_started(self, session)
-        info = SessionInfo(session.id, session.details.get('authid'), session.details.get('authrole'), self._url)
+        user = session.details
+        info = SessionInfo(session.id, user.get('authid'), user.get('authrole'), self._url, user.get('authextra') or {})
         self._enter(State('connected', info, resumed))
 
     def _refuse_other_user(self) -> None:
