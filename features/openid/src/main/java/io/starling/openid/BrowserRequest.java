@@ -69,9 +69,7 @@ record BrowserRequest(
     URI url = provider.settings().returnUrl(query.getOrDefault("return_to", fallback));
     if (url == null) {
       throw new ApiError(
-          400,
-          "return_url_not_allowed",
-          "return_to must be a URL of up to 1024 characters in the provider's return_urls");
+          400, "return_url_not_allowed", "return_to must be a URL in the provider's return_urls");
     }
     return url;
   }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.testing.FullTier;
 import io.starling.wamp.auth.Hashes;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +135,14 @@ class LoginFlowTest {
     List<Consumer<Map<String, Object>>> changes =
         List.of(
             claims -> claims.put("aud", "another-client"),
-            claims -> claims.put("aud", List.of(FakeProvider.CLIENT, "another-client")),
+            claims -> claims.put("aud", List.of("an-api", "another-client")),
+            claims ->
+                claims.putAll(
+                    Map.of(
+                        "aud",
+                        List.of(FakeProvider.CLIENT, "another-client"),
+                        "azp",
+                        "another-client")),
             claims -> claims.put("azp", "another-client"),
             claims -> claims.put("iss", "https://another.example.com"),
             claims -> claims.put("nonce", "another-attempt"),
@@ -150,6 +159,13 @@ class LoginFlowTest {
           .isIn(403, 502);
       assertThat(browser.cookies()).doesNotContain("starling-login");
     }
+  }
+
+  @Test
+  void anIdTokenWithSeveralAudiencesNeedsNoAzp() {
+    site.provider.idClaims = claims -> claims.put("aud", List.of(FakeProvider.CLIENT, "an-api"));
+
+    assertThat(site.loggedIn().verify()).isEqualTo(200);
   }
 
   @Test
@@ -334,6 +350,32 @@ class LoginFlowTest {
         .isEqualTo(400);
     assertThat(
             browser.send("GET", Site.PATH + "logout?return_to=https://example.org/").statusCode())
+        .isEqualTo(400);
+  }
+
+  @Test
+  void aLongOrUnusualAddressIsReplacedByTheFirstReturnUrl() {
+    String rest = "a".repeat(1100);
+    for (String address :
+        List.of(
+            "",
+            "/shop/" + rest,
+            Site.PAGE + "/shop/?q=" + rest,
+            "/shop/?q=a\\b",
+            "/shop/[id]",
+            "/shop/a b",
+            "/shop/#a#b")) {
+      Browser browser = site.browser();
+      String query = "?return_to=" + URLEncoder.encode(address, StandardCharsets.UTF_8);
+      String loginUrl = Browser.location(browser.send("GET", Site.PATH + "login" + query));
+      String callback = Site.PATH + "callback?" + site.provider.authorize(loginUrl, "u1", "s1");
+
+      assertThat(Browser.location(browser.send("GET", callback)))
+          .as(address)
+          .isEqualTo(Site.PAGE + "/shop/");
+    }
+    assertThat(
+            site.browser().send("GET", Site.PATH + "login?return_to=/admin/" + rest).statusCode())
         .isEqualTo(400);
   }
 

@@ -81,18 +81,38 @@ public record ProviderSettings(
     return origin == null || returnUrls.stream().map(WebUrls::originOf).anyMatch(origin::equals);
   }
 
-  /** Returns the address that a request asks to return to, or null if it is not allowed. */
+  /**
+   * Returns the address that a request asks to return to, or null if it is not allowed. The first
+   * return URL replaces an allowed address that is too long or unusual for a redirect.
+   */
   public @Nullable URI returnUrl(@Nullable String requested) {
     URI first = returnUrls.getFirst();
-    if (requested == null) {
+    if (requested == null || requested.isEmpty()) {
       return first;
     }
-    URI url =
-        WebUrls.parse(
-            WebUrls.escape(
-                requested.matches("/(?!/).*") ? WebUrls.originOf(first) + requested : requested));
-    return url != null && returnUrls.stream().anyMatch(entry -> WebUrls.isCoveredBy(url, entry))
-        ? url
-        : null;
+    String address =
+        WebUrls.escape(
+            requested.matches("/(?!/).*") ? WebUrls.originOf(first) + requested : requested);
+    URI url = WebUrls.parse(address);
+    if (url != null) {
+      return covers(url) ? url : null;
+    }
+    URI start = WebUrls.parseStart(address);
+    return start != null && covers(start) ? first : null;
+  }
+
+  private boolean covers(URI url) {
+    return returnUrls.stream().anyMatch(entry -> WebUrls.isCoveredBy(url, entry));
+  }
+
+  /** Returns what an operator can do if the provider issues no refresh tokens. */
+  public String refreshTokenRemedy() {
+    if (!client.scopes().contains("offline_access")) {
+      return "most providers issue one if you add offline_access to scopes";
+    }
+    return "consent".equals(client.prompt())
+            || "consent".equals(parameters.authorization().get("prompt"))
+        ? "allow refresh tokens for this client at the provider"
+        : "set prompt: consent, because a provider may ignore offline_access without it";
   }
 }

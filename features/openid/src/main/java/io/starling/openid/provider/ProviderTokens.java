@@ -30,7 +30,11 @@ record ProviderTokens(ProviderSettings provider, Issuers keys, TokenVerifier ver
   private static final int SUBJECT_MAX = 255;
   private static final int SESSION_ID_MAX = 4_096;
 
-  /** Verifies an ID token, except for its nonce (OpenID Connect Core, section 3.1.3.7). */
+  /**
+   * Verifies an ID token, except for its nonce (OpenID Connect Core with errata set 2, section
+   * 3.1.3.7). Further audiences are trusted: the token comes only from the token endpoint, so none
+   * of them can present it here.
+   */
   Token id(Secret text) throws TokenException, LoginRefused {
     Expected expected = new Expected(Set.of(UNTYPED, "jwt"), this::isForThisClient);
     Token token;
@@ -46,8 +50,7 @@ record ProviderTokens(ProviderSettings provider, Issuers keys, TokenVerifier ver
       throw new TokenException("its tid claim does not match its issuer");
     }
     Object party = token.claim("azp");
-    boolean hasOtherAudiences = token.texts("aud").size() > 1;
-    if (party == null ? hasOtherAudiences : !party.equals(provider.client().id())) {
+    if (party != null && !party.equals(provider.client().id())) {
       throw new TokenException("it was issued to another client");
     }
     String subject = token.subject();

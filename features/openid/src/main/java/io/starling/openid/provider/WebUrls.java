@@ -5,6 +5,7 @@ import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,10 @@ public final class WebUrls {
   private static final Pattern TOLERATED =
       Pattern.compile("[|^{}`\\x{a0}-\\x{10ffff}]|%(?!\\p{XDigit}{2})");
 
+  /** Ends an address at its query, its fragment, or a printable character that no path can have. */
+  private static final Pattern PLAIN_START =
+      Pattern.compile("https?://[^/?#]*+(?:/[^?# \"<>\\[\\]]*+)?");
+
   private WebUrls() {}
 
   /** Escapes the characters that only browsers tolerate. A host with one of them stays invalid. */
@@ -38,7 +43,19 @@ public final class WebUrls {
 
   /** Returns an absolute HTTP URL, or null if the string is not one or is ambiguous. */
   public static @Nullable URI parse(String text) {
-    if (text.length() > LENGTH_MAX || !FORM.matcher(text).matches()) {
+    return text.length() > LENGTH_MAX ? null : parseAnyLength(text);
+  }
+
+  /**
+   * Returns where an address leads that is too long or unusual to parse; null if that is unclear.
+   */
+  static @Nullable URI parseStart(String text) {
+    Matcher start = PLAIN_START.matcher(text);
+    return start.lookingAt() ? parseAnyLength(start.group()) : null;
+  }
+
+  private static @Nullable URI parseAnyLength(String text) {
+    if (!FORM.matcher(text).matches()) {
       return null;
     }
     try {

@@ -74,7 +74,9 @@ class ProviderKindTest {
         "/shop/\n",
         "javascript:alert(1)",
         "shop/",
-        ""
+        "https://app.example.org/admin?a=\\",
+        "https://app.example.org .example.com/shop/",
+        "https://example.com/shop/[1]"
       })
   void anAddressThatOnlyResemblesAnAllowedOneIsRefused(String address) {
     ProviderSettings provider =
