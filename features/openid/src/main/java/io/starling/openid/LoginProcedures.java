@@ -82,7 +82,7 @@ record LoginProcedures(LoginValidity validity, Logouts logouts) {
     view.put("provider", openId == null ? null : openId.provider());
     view.put("groups", current == null ? List.of() : current.roles().stream().sorted().toList());
     view.put("issued_at", login.created().getEpochSecond());
-    view.put("expires_at", login.expires().getEpochSecond());
+    view.put("expires_at", validity.endOf(login).getEpochSecond());
     return view;
   }
 }

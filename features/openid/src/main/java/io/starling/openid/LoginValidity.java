@@ -13,7 +13,9 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -54,6 +56,22 @@ record LoginValidity(
 
   boolean isValid(BrowserLogin login) {
     return resolve(login) != null;
+  }
+
+  /** Returns when a login ends at the latest, if it stays in use. */
+  Instant endOf(BrowserLogin login) {
+    ProviderSettings provider = providerOf(login);
+    Grant.Terms grant = table.terms(login);
+    return provider == null || grant == null
+        ? login.expires()
+        : endOf(login, grant, provider.lifetimes());
+  }
+
+  private static Instant endOf(
+      BrowserLogin login, Grant.Terms grant, ProviderSettings.Lifetimes lifetimes) {
+    Instant tokenEnd = grant.isRefreshable() ? Instant.MAX : grant.expires();
+    return Collections.min(
+        List.of(login.expires(), login.created().plus(lifetimes.max()), tokenEnd));
   }
 
   /** Returns whether the realm has lost the groups or the authenticator that a login needs. */
@@ -113,10 +131,9 @@ record LoginValidity(
 
   private boolean hasExpired(
       BrowserLogin login, Grant.Terms grant, ProviderSettings.Lifetimes lifetimes) {
-    Duration grace = grant.isRefreshable() ? grace(login, lifetimes) : Duration.ZERO;
-    return hasPassed(login.created().plus(lifetimes.max()))
+    return hasPassed(endOf(login, grant, lifetimes))
         || hasPassed(table.lastUse(login).plus(lifetimes.idle()))
-        || hasPassed(grant.expires().plus(grace));
+        || hasPassed(grant.expires().plus(grace(login, lifetimes)));
   }
 
   /** Gives each login 50% to 100% of the grace period, so that an outage ends them gradually. */

@@ -61,7 +61,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
       """
       {
         node: string, logins: integer, overdue: integer, error: string | null,
-        refused_login: string | null, refused_refresh: string | null,
+        warning: string | null, refused_login: string | null, refused_refresh: string | null,
         refused_logout: string | null
       }
       """;
@@ -104,7 +104,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     Logouts logouts = new Logouts(table, providers);
     this.logins = new BrowserLogins(validity, sessions, remembered, logouts::logOut);
     Verification verification =
-        new Verification(logins, node.endpoints().newDoor().sessions(), clock);
+        new Verification(logins, node.endpoints().newDoor().sessions(), validity);
     this.routes =
         new LoginRoutes(
             providers,
@@ -339,10 +339,22 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     row.put("overdue", grants.stream().filter(grant -> grant.expires().isBefore(now)).count());
     Collection<?> reports = failureReport.ask().byNode().values();
     row.put("error", reported(reports, key));
+    row.put("warning", missingRefreshTokens(document.content(), grants));
     for (Refusal kind : Refusal.values()) {
       row.put(kind.column(), reported(reports, key + " " + kind.column()));
     }
     return row;
+  }
+
+  private static @Nullable String missingRefreshTokens(
+      ProviderSettings provider, List<Grant.Terms> grants) {
+    long count = grants.stream().filter(grant -> !grant.isRefreshable()).count();
+    return count == 0
+        ? null
+        : "the provider has issued no refresh token for "
+            + (count == 1 ? "1 login" : count + " logins")
+            + ", and such a login ends with its access token without another check; "
+            + provider.refreshTokenRemedy();
   }
 
   @Override

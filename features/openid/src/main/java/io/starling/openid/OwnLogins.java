@@ -66,7 +66,7 @@ record OwnLogins(Verification verification, LoginValidity validity) {
         .sorted(Comparator.comparing(BrowserLogin::created));
   }
 
-  private static Map<String, Object> view(BrowserLogin login, BrowserLogin current) {
+  private Map<String, Object> view(BrowserLogin login, BrowserLogin current) {
     return Map.of(
         "id",
         login.id(),
@@ -75,6 +75,6 @@ record OwnLogins(Verification verification, LoginValidity validity) {
         "issued_at",
         login.created().getEpochSecond(),
         "expires_at",
-        login.expires().getEpochSecond());
+        validity.endOf(login).getEpochSecond());
   }
 }

@@ -12,7 +12,6 @@ import io.starling.wamp.uri.Uri;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The path {@code verify}, which tells a page or a proxy who has made a request. It opens a pooled
  * session, so the realm's methods, sources and limits decide as they do for any other request.
  */
-record Verification(BrowserLogins logins, SessionPool sessions, InstantSource clock) {
+record Verification(BrowserLogins logins, SessionPool sessions, LoginValidity validity) {
 
   /**
    * Returns 200 with the user, or an {@link ApiError}.
@@ -56,7 +55,7 @@ record Verification(BrowserLogins logins, SessionPool sessions, InstantSource cl
         || !provider.settings().allowsPage(cookies.page())) {
       throw notLoggedIn();
     }
-    if (maxAge != null && !login.isAuthenticatedSince(clock.instant().minus(maxAge))) {
+    if (maxAge != null && !login.isAuthenticatedSince(validity.clock().instant().minus(maxAge))) {
       throw new ApiError(
           401,
           "recent_login_required",
@@ -80,7 +79,7 @@ record Verification(BrowserLogins logins, SessionPool sessions, InstantSource cl
       throw new ApiError(403, "not_authorized", "the user is not in the group " + group);
     }
     String name = String.valueOf(login.authextra().get("name"));
-    long expires = stored.expires().getEpochSecond();
+    long expires = validity.endOf(stored).getEpochSecond();
     Map<String, @Nullable Object> user =
         Answer.object(
             "active",

@@ -154,6 +154,43 @@ class LoginLifetimeTest {
   }
 
   @Test
+  void aLoginIsListedWithItsTrueEnd() {
+    assertThat(listedLifetime(site.loggedIn())).isEqualTo(Duration.ofHours(12));
+
+    site.admin("openid.login.revoke_all", Site.REALM);
+    site.provider.issuesRefreshTokens = false;
+
+    assertThat(listedLifetime(site.loggedIn())).isEqualTo(FakeProvider.TOKEN_LIFETIME);
+  }
+
+  /** Returns the lifetime of the only login, after checking that its user sees the same end. */
+  private Duration listedLifetime(Browser browser) {
+    List<?> logins = (List<?>) ((List<?>) site.admin("openid.login.list", Site.REALM)).getFirst();
+    Map<?, ?> login = (Map<?, ?>) logins.getFirst();
+    long end = ((Number) login.get("expires_at")).longValue();
+    for (String path : List.of("verify", "logins")) {
+      assertThat(browser.send("GET", Site.PATH + path).body()).contains("\"expires_at\":" + end);
+    }
+    return Duration.ofSeconds(end - ((Number) login.get("issued_at")).longValue());
+  }
+
+  @Test
+  void theStatusSaysHowToGetMissingRefreshTokens() {
+    site.loggedIn();
+    assertThat(site.status("warning")).isNull();
+
+    site.provider.issuesRefreshTokens = false;
+    site.loggedIn();
+    assertThat(site.status("warning")).contains("no refresh token for 1 login,", "to scopes");
+
+    site.load(Map.of("scopes", List.of("openid", "offline_access")));
+    assertThat(site.status("warning")).contains("set prompt: consent");
+
+    site.load(Map.of("scopes", List.of("openid", "offline_access"), "prompt", "consent"));
+    assertThat(site.status("warning")).contains("at the provider").doesNotContain("prompt");
+  }
+
+  @Test
   void anUnusedLoginEndsButAnOpenSessionCountsAsUse() {
     site.load(Map.of("idle_timeout", "5m"));
     Browser idle = site.loggedIn();
