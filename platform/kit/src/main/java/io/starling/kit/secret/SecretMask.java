@@ -72,10 +72,17 @@ public final class SecretMask {
     return new SecretMask(
         secrets.stream()
             .flatMap(Secret::withFormer)
+            .flatMap(SecretMask::withCredential)
             .map(Secret::reveal)
             .filter(it -> !it.isEmpty() && !it.equalsIgnoreCase(OWN_NAME))
             .distinct()
             .toList());
+  }
+
+  /** A secret can be a whole header, such as {@code Bearer TOKEN}, whose token is quoted alone. */
+  private static Stream<Secret> withCredential(Secret secret) {
+    return Stream.concat(
+        Stream.of(secret), Harmless.credentialIn("authorization", secret.reveal()).stream());
   }
 
   /** Returns a mask for results. It ignores short secrets, because it would damage other data. */

@@ -116,6 +116,14 @@ class SecretMaskTest {
   }
 
   @Test
+  void aSecretThatIsAWholeHeaderIsHiddenWithoutItsSchemeToo() {
+    SecretMask header = SecretMask.of(List.of(Secret.of("Bearer k7Qz91xW22")));
+
+    assertThat(header.hide("Bearer k7Qz91xW22, k7Qz91xW22, Bearer"))
+        .isEqualTo("(hidden), (hidden), Bearer");
+  }
+
+  @Test
   void aShortSecretIsHiddenInErrorsButNotInData() {
     List<Secret> pin = List.of(Secret.of("1234"));
 
