@@ -14,7 +14,8 @@ const ROLES = { ann: ['employee', 'operations'], sam: ['employee', 'support'] };
 
 const servers = [];
 
-async function listen(handler) {
+/** Serves requests at a free port, and returns the port. */
+export async function listen(handler) {
   const server = createServer(handler).listen(0, '127.0.0.1');
   servers.push(server);
   await once(server, 'listening');
