@@ -40,14 +40,14 @@ public final class ErrorStatus {
     put(403, "starling.error.bad_password");
     put(404, 400, "wamp.error.no_such_role");
     put(404, 404, "starling.error.no_such_task", "bondy.error.not_found");
-    put(404, 404, "wamp.error.no_such_session");
-    put(404, "starling.error.not_found", "starling.error.no_kafka");
+    put(404, 404, "wamp.error.no_such_session", "starling.error.not_found");
+    put(404, "starling.error.no_kafka");
     put(404, 501, "wamp.error.no_such_procedure");
     put(404, 502, "wamp.error.no_such_realm", "wamp.error.no_such_registration");
     put(404, 502, "wamp.error.no_such_subscription");
     put(409, 400, "bondy.error.already_exists", "wamp.error.procedure_already_exists");
-    put(409, "starling.error.active_users", "starling.error.conflict");
-    put(409, "starling.error.stale_revision");
+    put(409, "starling.error.active_users", "starling.error.stale_revision");
+    put(409, 409, "starling.error.conflict");
     put(410, "starling.error.events_forgotten");
     put(413, 413, "wamp.error.payload_size_exceeded");
     put(429, 429, "starling.error.limit_exceeded", "starling.error.rate_limited");
@@ -57,7 +57,8 @@ public final class ErrorStatus {
     put(OTHER, 501, "starling.error.not_durable", "wamp.error.feature_not_supported");
     put(OTHER, 502, "bondy.error.bad_gateway", "wamp.error.network_failure");
     put(OTHER, 502, "wamp.error.no_eligible_callee");
-    put(502, "starling.error.bad_gateway", "starling.error.attempts_exhausted");
+    put(502, 502, "starling.error.bad_gateway");
+    put(502, "starling.error.attempts_exhausted");
     put(503, "starling.error.audit_failed", "starling.error.storage_failed");
     put(503, "starling.error.clocks_differ");
     put(503, 502, "wamp.error.canceled");

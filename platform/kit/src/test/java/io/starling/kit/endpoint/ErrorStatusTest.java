@@ -36,6 +36,15 @@ class ErrorStatusTest {
     assertThat(ErrorStatus.ofGateway(error)).isEqualTo(ofGateway);
   }
 
+  /** Bondy's specifications look an error up in {@code status_codes} themselves. */
+  @Test
+  void theErrorsOfConnectorsAreListed() {
+    assertThat(ErrorStatus.ofBondy())
+        .containsEntry("starling.error.not_found", 404L)
+        .containsEntry("starling.error.conflict", 409L)
+        .containsEntry("starling.error.bad_gateway", 502L);
+  }
+
   /** A new error needs a status in the gateway, or a reason here. */
   @Test
   void noErrorOfTheRouterGets500ByOversight() {
