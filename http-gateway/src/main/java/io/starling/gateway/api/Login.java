@@ -59,10 +59,13 @@ record Login(Credential credential, Origin origin, Endpoint endpoint, @Nullable 
     }
   }
 
-  /** Returns whether a user opens a path in a tab, and its action changes nothing. */
-  private static boolean opensPage(HttpExchange exchange, Endpoint endpoint) {
+  /**
+   * Returns whether a user opens a path with {@code oidc} security, whose action changes nothing.
+   */
+  static boolean opensPage(HttpExchange exchange, Endpoint endpoint) {
     Operation get = endpoint.operations().get(HttpMethod.GET.name());
-    return exchange.isLink()
+    return endpoint.security() instanceof Security.Oidc
+        && exchange.isLink()
         && exchange.method().equals(HttpMethod.GET)
         && get != null
         && (get.action() instanceof Action.Fixed
