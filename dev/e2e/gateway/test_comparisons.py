@@ -73,8 +73,11 @@ CASES = [
     Case('GET /svc/admin/users'),
     Case('GET /same/a', {'X-Forwarded-For': '192.0.2.7', 'X-Real-IP': '192.0.2.7', 'X-Forwarded-Proto': 'https', 'X-Forwarded-Host': 'a.example'}),
     Case('GET /same/a', {'Keep-Alive': 'timeout=5', 'TE': 'trailers', 'Connection': 'Upgrade', 'Upgrade': 'TLS/1.2'}),
-    *(Case(f'GET {path}', {'X-Location': location})
-      for path in ('/svc/items', '/same/a') for location in ('{service}/api/items/?a=1', '{service}/other', '/api/login', 'https://a.example/api/')),
+    *(Case('GET /svc/items', {'X-Location': location}) for location in ('{service}/api/items/?a=1', '{service}/other')),
+    *(Case('GET /same/a', {'X-Location': location}) for location in ('{service}/same/b?a=1', '{service}/set/a')),
+    *(Case(f'GET {path}', {'X-Location': location}) for path in ('/svc/items', '/same/a') for location in ('/api/login', 'https://a.example/api/')),
+    # nginx rewrites a location even if it does not serve the result.
+    Case('GET /same/a', {'X-Location': '{service}/other'}, differences={'response location': (['/other'], ['{service}/other'])}),
     # nginx decodes the path when it replaces a prefix.
     Case('GET /svc/group%2Fproject', differences={'target': ('/api/group/project', '/api/group%2Fproject')}),
     # nginx passes on the forged and hop-by-hop headers that its configuration does not name.
@@ -178,7 +181,9 @@ def observe(port: int, case: Case, service: str) -> Observation:
     response, _ = send(port, case.request, {name: value.format(service=service) for name, value in case.headers.items()}, case.body)
     if 'X-Echo' not in response.headers:
         return {'status': response.status}
-    headers = {f'response {name.lower()}': response.headers.get_all(name) for name in response.headers if name.lower() != 'x-echo'}
+    headers = {
+        f'response {name.lower()}': [value.replace(service, '{service}') for value in response.headers.get_all(name, [])]
+        for name in response.headers if name.lower() != 'x-echo'}
     return {'status': response.status, **headers, **json.loads(response.headers['X-Echo'])}
 
 
