@@ -92,6 +92,9 @@ public @interface Key {
   /** Whether the value is stored as it is written, because all releases read all its spellings. */
   boolean verbatim() default false;
 
+  /** Whether {@code {realm}} in the value stands for the URI of the document's realm. */
+  boolean perRealm() default false;
+
   /** What a misspelling of this key is, where unknown keys are warnings. */
   Severity misspelt() default Severity.MISTAKE;
 

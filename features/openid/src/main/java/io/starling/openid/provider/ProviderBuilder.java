@@ -14,12 +14,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a provider from its keys, and checks what their declarations cannot. */
 final class ProviderBuilder {
 
   private static final URI INVALID_URL = URI.create("https://invalid/");
+  private static final Pattern CALLBACK = Pattern.compile("/openid/([^/]+)/[^/]+/callback$");
   private static final int ITEMS_MAX = 1_000;
   private static final int TEXT_MAX = 1_024;
 
@@ -34,6 +37,7 @@ final class ProviderBuilder {
   ProviderSettings build(Map<String, @Nullable Object> document, Reading reading) {
     at.children().forEach(ProviderBuilder::checkSize);
     Messages.Client client = client();
+    checkRealmOf(client.redirectUri(), reading);
     Tenants tenants = Tenants.of(keys, at);
     Endpoints endpoints = Endpoints.of(keys.requests(), at);
     OAuthIssuer issuer = issuer(tenants, endpoints);
@@ -104,6 +108,19 @@ final class ProviderBuilder {
     }
     return new Messages.Client(
         keys.clientId(), keys.clientSecret(), redirect, scopes, keys.prompt());
+  }
+
+  /** A provider that was copied from another tenant would send its logins there. */
+  private void checkRealmOf(URI redirect, Reading reading) {
+    Matcher callback = CALLBACK.matcher(redirect.getPath());
+    if (reading.source() == Reading.Source.LOAD
+        && callback.find()
+        && !callback.group(1).equals(reading.realm().text())) {
+      at.report(
+          Severity.WARNING,
+          "redirect_uri",
+          "names the realm " + callback.group(1) + "; write {realm} for the provider's own realm");
+    }
   }
 
   private OAuthIssuer issuer(Tenants tenants, Endpoints endpoints) {

@@ -30,13 +30,17 @@ record ProviderKeys(
             expected = "up to 64 lower-case letters, digits, dashes and underscores",
             doc = "Unique in the realm.")
         String name,
-    @Key(doc = "The router reads this issuer's discovery document.") String issuer,
+    @Key(perRealm = true, doc = "The router reads this issuer's discovery document.") String issuer,
     @Key(doc = "The router's name at the provider.") String clientId,
     @Key(unset = "none", doc = "Omit it for a public client.") @Nullable Secret clientSecret,
-    @Key(doc = "The public address of the callback. Logins must start at the same host name.")
+    @Key(
+            perRealm = true,
+            exposure = Exposure.PUBLIC,
+            doc = "The public address of the callback. Logins must start at the same host name.")
         String redirectUri,
     @Key(
             unset = "the origin of `redirect_uri`",
+            perRealm = true,
             doc =
                 "The pages to which the browser can be redirected after a login or logout. An entry"
                     + " that ends with `/` covers all paths below it.")
@@ -89,6 +93,7 @@ record ProviderKeys(
         Duration outageGrace,
     @Key(
             unset = "only the host",
+            perRealm = true,
             doc = "Shares the cookie with subdomains, all of which you must trust.")
         @Nullable String cookieDomain,
     @Key(fallback = "lax", doc = "Use `none` if the page and the router are on different sites.")
@@ -122,14 +127,19 @@ record ProviderKeys(
           @Nullable String tokenEndpointAuthMethod) {}
 
   record Urls(
-      @Key(unset = "discovered", doc = "The login page.") @Nullable String authorizationEndpoint,
-      @Key(unset = "discovered", doc = "Where codes are redeemed.") @Nullable String tokenEndpoint,
-      @Key(unset = "discovered", doc = "The keys. With all three, the router skips discovery.")
+      @Key(unset = "discovered", perRealm = true, doc = "The login page.")
+          @Nullable String authorizationEndpoint,
+      @Key(unset = "discovered", perRealm = true, doc = "Where codes are redeemed.")
+          @Nullable String tokenEndpoint,
+      @Key(
+              unset = "discovered",
+              perRealm = true,
+              doc = "The keys. With all three, the router skips discovery.")
           @Nullable String jwksUri,
-      @Key(unset = "discovered", doc = "Further claims, or `none`.")
+      @Key(unset = "discovered", perRealm = true, doc = "Further claims, or `none`.")
           @Nullable String userinfoEndpoint,
-      @Key(unset = "discovered", doc = "The logout page, or `none`.")
+      @Key(unset = "discovered", perRealm = true, doc = "The logout page, or `none`.")
           @Nullable String endSessionEndpoint,
-      @Key(unset = "discovered", doc = "Where tokens are revoked, or `none`.")
+      @Key(unset = "discovered", perRealm = true, doc = "Where tokens are revoked, or `none`.")
           @Nullable String revocationEndpoint) {}
 }

@@ -136,7 +136,7 @@ public interface DocumentKind<T> {
    * @param home the realm that it is defined in or loaded by; null if it could be for any realm
    */
   default Map<?, ?> inRealm(Map<?, ?> document, @Nullable Uri home) {
-    return document;
+    return home == null ? document : RealmPlaceholder.filled(declaration(), document, home.text());
   }
 
   /** Returns the realm of a document, for {@link Scope#REALM_IN_DOCUMENT}. */

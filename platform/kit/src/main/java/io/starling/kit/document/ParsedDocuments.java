@@ -119,7 +119,8 @@ public record ParsedDocuments<T>(
     Boolean paused = null;
     Object document = value;
     if (value instanceof Map<?, ?> map) {
-      Map<?, ?> own = new LinkedHashMap<>(kind.inRealm(map, home));
+      Uri realm = home == null && kind.scope() == DocumentKind.Scope.REALM ? reading.realm() : home;
+      Map<?, ?> own = new LinkedHashMap<>(kind.inRealm(map, realm));
       own.keySet().removeAll(kind.statusKeys());
       if (kind.isPausable()) {
         paused =

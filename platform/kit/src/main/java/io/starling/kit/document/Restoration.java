@@ -2,6 +2,7 @@ package io.starling.kit.document;
 
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
+import io.starling.kit.secret.Harmless;
 import io.starling.settings.UrlSecrets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -52,12 +53,15 @@ final class Restoration {
       return items;
     }
 
-    /** An export can show more of a URL than the redaction does. */
+    /** An export can show more or less of a URL than the redaction does. */
     Set<Object> identities() {
       return value instanceof String text
           ? new HashSet<>(
               List.of(
-                  identity(shown), UrlSecrets.hiddenIn(text), UrlSecrets.hiddenWithQueriesIn(text)))
+                  identity(shown),
+                  Harmless.urlsIn(text),
+                  UrlSecrets.hiddenIn(text),
+                  UrlSecrets.hiddenWithQueriesIn(text)))
           : Set.of(identity(shown));
     }
   }
