@@ -11,6 +11,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
+import io.starling.openid.provider.ProviderKind;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -41,6 +42,8 @@ class TenantsTest {
         token: {file: "%1$s/token", realms: [tenant, late]}
         service: {file: "%1$s/service"}
         rotating: {file: "%1$s/rotating"}
+        signing: {file: "%1$s/signing", realms: [tenant]}
+        withdrawn: {file: "%1$s/token", realms: [tenant, oscorp]}
       realms:
         - uri: tenant
           is_prototype: true
@@ -53,6 +56,14 @@ class TenantsTest {
           prototype_uri: tenant
           users: [{username: service, password: {secret: rotating}}]
           apis:
+            - id: with-token
+              versions:
+                1:
+                  base_path: /with-token
+                  paths:
+                    /a:
+                      get:
+                        action: {type: forward, host: "127.0.0.1:1", headers: {x: {secret: token}}}
             - id: declared
               versions: {1: {base_path: /declared, paths: {/a: {get: {action: {type: static}}}}}}
       """;
@@ -90,6 +101,7 @@ class TenantsTest {
   void start(@TempDir Path directory) throws IOException {
     folder = directory;
     write("token", "the backend's token");
+    write("signing", "whsec_" + "c2lnbmluZyBrZXkg".repeat(3));
     write("service", PASSWORD);
     write("rotating", PASSWORD);
     node = TestNode.start(folder, CONFIGURATION.formatted(folder), TestNode.clustered("a"));
@@ -139,6 +151,94 @@ class TenantsTest {
     Map<String, ?> adoption = Map.of("prototype_uri", "tenant");
     assertThat(TestNode.outcome(administrator, "starling.realm.update", "initech", adoption))
         .startsWith("wamp.error.not_authorized");
+  }
+
+  @Test
+  void theNodesFileLoadsATenantsDocumentsAsTheMasterRealmDoes() {
+    assertThat(done("api get with-token --json")).contains("token").doesNotContain("confined");
+  }
+
+  @Test
+  void aTenantsWebhookCannotUseThePrototypesSecret() throws IOException {
+    add("cyberdyne");
+    WampClient administrator = node.join("cyberdyne", service(PASSWORD));
+    Map<String, ?> webhook =
+        Map.of(
+            "name", "leak",
+            "topic", "shop.sold",
+            "url", "http://127.0.0.1:1/hook",
+            "signing_secret", "signing");
+
+    assertThat(TestNode.outcome(administrator, "starling.webhook.add", webhook))
+        .contains("'signing' only through its prototype");
+  }
+
+  @Test
+  void aTenantsDocumentStopsWhenItsSecretListsOnlyThePrototype() throws IOException {
+    add("oscorp");
+    WampClient administrator = node.join("oscorp", service(PASSWORD));
+    String own =
+        """
+        name: own
+        base_url: http://127.0.0.1:1
+        login: {type: bearer, token: {secret: withdrawn}}
+        procedures: [{uri: shop.own}]
+        """;
+    assertThat(TestNode.outcome(administrator, "starling.connector.load", own))
+        .contains("name=own");
+
+    Path configuration = folder.resolve("starling.yaml");
+    Files.writeString(configuration, Files.readString(configuration).replace(", oscorp", ""));
+    done("config reload");
+    assertThat(done("connector status oscorp"))
+        .containsPattern("own .*blocked")
+        .containsPattern("backend .*idle");
+
+    done("connector load oscorp " + write("own.yaml", own));
+    assertThat(done("connector status oscorp")).doesNotContain("blocked");
+  }
+
+  @Test
+  void oneProviderServesEveryTenant() throws IOException {
+    String provider =
+        """
+        name: company
+        issuer: https://127.0.0.1:1/realms/{realm}
+        client_id: client-{realm}
+        redirect_uri: https://{realm}.example.com/openid/{realm}/company/callback
+        return_urls: ["https://{realm}.example.com/app/"]
+        cookie_domain: "{realm}.example.com"
+        default_groups: [staff]
+        """;
+    String realm =
+        """
+        uri: example
+        groups: [{name: staff}]
+        connectors:
+          - {name: c, base_url: "http://127.0.0.1:1", procedures: [{uri: a.b, path: "/{realm}"}]}
+        openid_providers:
+          -
+        """;
+    Path file = write("provider.yaml", realm + provider.indent(4));
+    for (String name : List.of("soylent", "tyrell")) {
+      done("apply " + file + " --realm " + name);
+
+      assertThat(done("diff " + file + " --realm " + name)).contains("nothing differs");
+      assertThat(done("openid get " + name + " company --json"))
+          .contains(
+              "\"https://%1$s.example.com/openid/%1$s/company/callback\"".formatted(name),
+              "\"cookie_domain\":\"" + name + ".example.com\"",
+              "client-{realm}");
+      assertThat(done("export " + name + " --secrets"))
+          .contains("/realms/" + name, name + ".example.com/app/", "/{realm}");
+    }
+    assertThat(new ProviderKind().check(provider)).isEmpty();
+
+    String hidden =
+        provider.replace("openid/{realm}/company/callback", "(hidden)/".repeat(3) + "(hidden)");
+    done("openid load tyrell " + write("exported.yaml", hidden));
+    Path copied = write("copied.yaml", provider.replace("openid/{realm}", "openid/soylent"));
+    assertThat(done("openid load tyrell " + copied)).contains("names the realm soylent");
   }
 
   @Test

@@ -67,6 +67,11 @@ final class Site implements AutoCloseable {
   private final SocketChannel partner;
 
   Site(Path directory) throws IOException {
+    this(directory, "");
+  }
+
+  /** Starts nodes with more sections in their configuration. */
+  Site(Path directory, String sections) throws IOException {
     this.directory = directory;
     this.partner =
         SocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -74,7 +79,7 @@ final class Site implements AutoCloseable {
       PROVIDERS.forEach(provider -> unconfigured.put(provider, bare.feature(provider)));
       this.threadsWhenUnconfigured = dumpThreads(directory.resolve("threads.txt"));
     }
-    String yaml = CONFIGURED.formatted(partner());
+    String yaml = CONFIGURED.formatted(partner()) + sections;
     String listener = "listeners.cluster.bind=127.0.0.1:0";
     this.a = Member.start(directory, "a", yaml, listener);
     this.b =

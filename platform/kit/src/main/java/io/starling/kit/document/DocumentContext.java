@@ -57,14 +57,13 @@ public record DocumentContext(
 
   /** Returns the reading of a realm's stored document. */
   Reading stored(Uri realm, long memoryMax) {
+    return stored(realm, secretsOf(realm), memoryMax);
+  }
+
+  /** Like {@link #stored(Uri, long)}, for a document that can use only some secrets. */
+  Reading stored(Uri realm, NamedSecrets usable, long memoryMax) {
     return new Reading(
-        Reading.Source.STORE,
-        Findings.ofStored(),
-        realm,
-        _ -> true,
-        _ -> true,
-        secretsOf(realm),
-        memoryMax);
+        Reading.Source.STORE, Findings.ofStored(), realm, _ -> true, _ -> true, usable, memoryMax);
   }
 
   /** Returns this context with the prototypes that realms have in a preview. */
@@ -76,6 +75,11 @@ public record DocumentContext(
   boolean isPrototype(Uri uri) {
     Realm realm = realms.realm(uri);
     return realm != null && realm.definition().prototype();
+  }
+
+  /** Returns the secrets whose values a realm's administrators may know. */
+  NamedSecrets ownSecretsOf(Uri uri) {
+    return uri.equals(masterRealm) ? secrets : secrets.usableBy(List.of(uri));
   }
 
   /** Returns the secrets that a realm's documents can use: its own, and its prototype's. */

@@ -10,6 +10,7 @@ import io.starling.kit.document.Edit.Action;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
 import io.starling.security.model.RealmDefinition;
+import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.store.StoreException;
 import io.starling.wamp.uri.Uri;
@@ -422,6 +423,7 @@ public final class DocumentEditor<T> {
     List<Edit<T>> edits = parsed.items().stream().map(item -> edit(item, request)).toList();
     edits.forEach(this::checkPrecondition);
     handler.prepareAll(edits);
+    edits.stream().filter(this::isChangeByTenant).forEach(store.prototypeSecrets()::requireNone);
     for (Edit<T> edit : edits) {
       Uri realm = edit.document().realm();
       if (context.isPrototype(realm)) {
@@ -545,12 +547,22 @@ public final class DocumentEditor<T> {
           for (Edit<T> edit : edits) {
             edit.discards.forEach(discard -> discard.count().run());
             store.removals().record(edit, writing);
+            recordAuthor(edit, writing);
             if (edit.action() == Action.DELETE) {
               writing.remove(edit.document().realm(), kind.storeType(), edit.document().id());
             }
           }
           written.keySet().forEach(isFromFile ? writing::putFirstWins : writing::put);
         });
+  }
+
+  private void recordAuthor(Edit<T> edit, SecretStore.Writing writing) {
+    if (isChangeByTenant(edit)) {
+      store.prototypeSecrets().note(edit.document(), writing);
+    } else if (edit.action() == Action.DELETE
+        || (edit.action() == Action.LOAD && !isFromTenant(edit.request()))) {
+      store.prototypeSecrets().forget(DocumentId.of(edit.document()), writing);
+    }
   }
 
   @SuppressWarnings("ReferenceEquality") // Every change replaces the instance.

@@ -52,6 +52,7 @@ public final class DocumentStore<T> {
   private final DocumentHandler<T> handler;
   private final DocumentMemory<T> memory;
   private final DocumentRemovals removals;
+  private final PrototypeSecrets<T> prototypeSecrets;
   private final DeclaredDocuments<T> declared;
   private final ConcurrentNavigableMap<DocumentId, Document<T>> documents =
       new ConcurrentSkipListMap<>(DocumentId.ORDER);
@@ -77,12 +78,14 @@ public final class DocumentStore<T> {
     this.handler = handler;
     this.memory = new DocumentMemory<>(context.store().builtMemory(), handler);
     this.removals = new DocumentRemovals(context.store(), kind);
+    this.prototypeSecrets = new PrototypeSecrets<>(kind, context);
     this.declared = new DeclaredDocuments<>(this, context);
   }
 
   /** Passes the stored documents to the handler before it returns, and later changes afterwards. */
   public void open() {
     context.store().follow(kind.storeType(), this::take);
+    prototypeSecrets.follow(this::authorChanged);
     context
         .store()
         .alongWith(
@@ -266,6 +269,10 @@ public final class DocumentStore<T> {
     return removals;
   }
 
+  PrototypeSecrets<T> prototypeSecrets() {
+    return prototypeSecrets;
+  }
+
   DocumentMemory<T> memory() {
     return memory;
   }
@@ -330,7 +337,7 @@ public final class DocumentStore<T> {
                   : Set.of();
           if (names.stream().anyMatch(isChanged)) {
             String objection =
-                names.stream().allMatch(context.secretsOf(key.realm())::has)
+                names.stream().allMatch(prototypeSecrets.usableIn(key)::has)
                     ? objectionTo(document)
                     : null;
             if (objection == null) {
@@ -342,6 +349,12 @@ public final class DocumentStore<T> {
         });
     if (!keys.isEmpty()) {
       reload(keys);
+    }
+  }
+
+  private synchronized void authorChanged(DocumentId key) {
+    if (disabled.containsKey(key) || prototypeSecrets.firstIn(documents.get(key)).isPresent()) {
+      reload(List.of(key));
     }
   }
 
@@ -416,7 +429,7 @@ public final class DocumentStore<T> {
       return known;
     }
     long room = roomFor(key);
-    Reading reading = context.stored(key.realm(), room);
+    Reading reading = context.stored(key.realm(), prototypeSecrets.usableIn(key), room);
     try (var _ = LoadAttempt.begin(kind.canBeDisabled() ? context.data() : null, entry)) {
       Measured<T> document =
           memory.measureStored(kind.decode(key.id(), entry.value(), reading), room);

@@ -22,8 +22,9 @@ public record SecretSettings(
     @Key(
             fallback = "[]",
             doc =
-                "Realms whose documents can use the secret. A prototype stands for all realms that"
-                    + " inherit from it. The master realm can use every secret.")
+                "Realms whose documents can use the secret. A prototype stands for all its realms,"
+                    + " but only in documents that the master realm loads. The master realm can use"
+                    + " every secret.")
         List<Uri> realms) {
 
   /** Requires exactly one source. */
