@@ -229,7 +229,9 @@ public final class HttpGateway implements AutoCloseable {
       if (match != null) {
         access.matched(match.place().endpoint());
       }
-      if (!door.admits(exchange)) {
+      // In development mode, the door would refuse the way back from an OpenID provider.
+      boolean opensPage = match != null && Login.opensPage(exchange, match.place().endpoint());
+      if (!opensPage && !door.admits(exchange)) {
         return;
       }
       if (match != null && actionOfGet(match) instanceof Action.Alias(String path)) {
