@@ -298,6 +298,7 @@ export type Alarm = {
 
 export type ApiDocument = {
   compatibility?: string | null
+  confined?: boolean | string | null
   defaults?: ApiDocumentDefaults | string | null
   description?: unknown
   host?: string | null
@@ -405,6 +406,7 @@ export type ApiDocumentVersionsPathsGetAction = {
   body?: unknown
   connect_timeout?: string | number | null
   cookies?: string | null
+  cors?: string | null
   credentials?: string | null
   delay?: string | number | null
   description?: unknown
@@ -438,6 +440,7 @@ export type ApiDocumentVersionsPathsGetResponseOnResult = {
 
 export type ApiInfo = {
   compatibility?: string | null
+  confined?: boolean | string | null
   defaults?: ApiDocumentDefaults | string | null
   description?: unknown
   host?: string | null
@@ -463,6 +466,7 @@ export type ApiStatus = {
 
 export type ApiView = {
   compatibility?: string | null
+  confined?: boolean | string | null
   defaults?: ApiDocumentDefaults | string | null
   description?: unknown
   host?: string | null
@@ -1863,6 +1867,7 @@ export type OpenidStatus = {
   refused_login?: string | null
   refused_logout?: string | null
   refused_refresh?: string | null
+  warning?: string | null
 }
 
 export type OpenidView = {
