@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
     variables = true,
     ignored = {"meta", "ts", "description", "info", Specification.REFUSED})
 public record ApiKeys(
-    @Key(unset = "`name`", doc = "Unique in the realm.") @Nullable String id,
+    @Key(perRealm = true, unset = "`name`", doc = "Unique in the realm.") @Nullable String id,
     @Key(unset = "`realm_uri`", doc = "A name for people.") @Nullable String name,
     @Key(
             unset = "the realm that it is defined in",
             doc = "The realm whose procedures the API calls.")
         @Nullable String realmUri,
-    @Key(fallback = "_", doc = "The host name, or `_` for all.") String host,
+    @Key(perRealm = true, fallback = "_", doc = "The host name, or `_` for all.") String host,
     @Key(
             fallback = "false",
             doc =
@@ -96,7 +96,7 @@ public record ApiKeys(
       unknown = Unknown.WARNING,
       ignored = {"is_deprecated", "pool_size", "info"})
   record Version(
-      @Key(doc = "The start of all its paths.") String basePath,
+      @Key(perRealm = true, doc = "The start of all its paths.") String basePath,
       @Key(fallback = "true", needsValue = true, doc = "Whether it is served.") boolean isActive,
       @Key(fallback = "[en]", doc = "The languages that it offers.") List<String> languages,
       @Key(inline = true) Definitions definitions,
