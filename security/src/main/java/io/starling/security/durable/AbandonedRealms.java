@@ -36,7 +36,7 @@ final class AbandonedRealms {
     this.store = store;
   }
 
-  private static Key noteOf(Uri realm) {
+  static Key noteOf(Uri realm) {
     return new Key("", TYPE, realm.text());
   }
 
@@ -52,19 +52,18 @@ final class AbandonedRealms {
   }
 
   /**
-   * Applies a realm's removal. A prototype stays as it is, because other realms inherit from it.
+   * Applies a realm's removal, and returns the value of its note. A prototype stays as it is,
+   * because other realms inherit from it.
    */
-  void removed(Uri uri, SecurityDirectory draft, Proposal proposal) {
+  byte[] apply(Uri uri, SecurityDirectory draft, Proposal proposal) {
     Realm realm = draft.realm(uri);
     if (realm == null
         || realm.definition().prototype()
         || realm.isSecurityEnabled()
         || !realm.allowsConnections()) {
-      proposal.put(noteOf(uri), SETTLED);
-      return;
+      return SETTLED;
     }
     draft.define(realm.definition().withoutConnections());
-    proposal.put(noteOf(uri), CLOSED);
     proposal.afterCommit(
         () ->
             LOG.atWarn()
@@ -72,6 +71,7 @@ final class AbandonedRealms {
                 .log(
                     "a realm without security was removed from the configuration, and admits no"
                         + " one; to open it, define it there again, or use 'starling apply'"));
+    return CLOSED;
   }
 
   /** Deletes the note of a realm that is in the configuration again. */

@@ -47,6 +47,9 @@ import org.slf4j.LoggerFactory;
  * notes lie beside the realms: they outlive the object, its realm, and what nodes remember of
  * removals. A node with an empty disk cannot tell whether its configuration is older than what the
  * others have. It adds what is not there and nobody has declared yet, and changes nothing else.
+ *
+ * <p>A node that declares {@link ProvisionalObjects} shares no note before they are confirmed. Its
+ * objects may lose to the cluster's, and the other nodes would then skip an edit that never held.
  */
 final class Declarations {
 
@@ -77,7 +80,8 @@ final class Declarations {
     this.lacksNotes =
         isFirst
             && !PastDeclarations.hasEdits(store.view())
-            && !durable.call(SecurityDirectory::realms).isEmpty();
+            && durable.call(SecurityDirectory::realms).stream()
+                .anyMatch(realm -> !ProvisionalObjects.isProvisional(store, realm.uri()));
   }
 
   /** Returns the realms that were declared once, and are not among these. */
@@ -109,7 +113,7 @@ final class Declarations {
     if (!abandoned.isNoted(realm)) {
       durable.call(
           (draft, proposal) -> {
-            abandoned.removed(realm, draft, proposal);
+            share(proposal, AbandonedRealms.noteOf(realm), abandoned.apply(realm, draft, proposal));
             return true;
           });
     }
@@ -249,10 +253,32 @@ final class Declarations {
               if (!past.isAsBefore(form)) {
                 notes.add(new EntryForms.Form(PastDeclarations.own(form.key()), form.value()));
               }
-              if (!past.edits().containsKey(form.key())) {
+              if (!past.edits().containsKey(form.key()) && !durable.declaresProvisionally()) {
                 notes.add(new EntryForms.Form(PastDeclarations.edit(form.key()), form.value()));
               }
             });
+    write(notes);
+  }
+
+  /** Shares the notes of what this node has declared provisionally, unless the cluster has some. */
+  void shareWithheldNotes() {
+    for (String realm : PastDeclarations.realms(store.view())) {
+      PastDeclarations past = PastDeclarations.of(store.view(), Uri.of(realm));
+      write(
+          past.own().entrySet().stream()
+              .filter(own -> !past.edits().containsKey(own.getKey()))
+              .map(own -> new EntryForms.Form(PastDeclarations.edit(own.getKey()), own.getValue()))
+              .toList());
+    }
+  }
+
+  private void share(Proposal proposal, Key note, byte[] value) {
+    if (!durable.declaresProvisionally()) {
+      proposal.put(note, value);
+    }
+  }
+
+  private void write(List<EntryForms.Form> notes) {
     for (List<EntryForms.Form> some : parts(notes, note -> NOTE_BYTES + note.value().length)) {
       durable.call(
           (_, proposal) -> {
@@ -341,9 +367,9 @@ final class Declarations {
     }
   }
 
-  private static void noteGone(Proposal proposal, Key key) {
+  private void noteGone(Proposal proposal, Key key) {
     proposal.remove(PastDeclarations.own(key));
-    proposal.put(PastDeclarations.edit(key), PastDeclarations.GONE);
+    share(proposal, PastDeclarations.edit(key), PastDeclarations.GONE);
   }
 
   /** This configuration may be older than the others'. Changes at run time are no difference. */
@@ -494,7 +520,7 @@ final class Declarations {
           declared.forEach(
               it -> {
                 proposal.put(PastDeclarations.own(it.key()), it.form().value());
-                proposal.put(PastDeclarations.edit(it.key()), it.form().value());
+                share(proposal, PastDeclarations.edit(it.key()), it.form().value());
               });
           if (declared.contains(realm.definition())) {
             abandoned.declared(realm.uri(), proposal);

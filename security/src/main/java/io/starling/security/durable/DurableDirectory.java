@@ -174,9 +174,13 @@ public final class DurableDirectory implements Changes {
   public void confirmDeclarations() {
     lock.lock();
     try {
+      boolean hasWithheldNotes = declaresProvisionally;
       declaresProvisionally = false;
       ProvisionalObjects.confirm(store);
-    } catch (CompletionException e) {
+      if (hasWithheldNotes) {
+        new Declarations(this, store, abandoned).shareWithheldNotes();
+      }
+    } catch (CompletionException | StoreException e) {
       LOG.atWarn()
           .addKeyValue("error", reasonOf(e).getMessage())
           .log(
@@ -329,7 +333,7 @@ public final class DurableDirectory implements Changes {
     }
   }
 
-  private static RuntimeException reasonOf(CompletionException e) {
+  private static RuntimeException reasonOf(RuntimeException e) {
     return e.getCause() instanceof StoreException failure ? failure : e;
   }
 

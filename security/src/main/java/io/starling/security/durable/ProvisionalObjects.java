@@ -2,10 +2,12 @@ package io.starling.security.durable;
 
 import io.starling.store.Cell;
 import io.starling.store.Entry;
+import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.store.StoreException;
 import io.starling.store.Transaction;
 import io.starling.store.View;
+import io.starling.wamp.uri.Uri;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
@@ -54,6 +56,11 @@ final class ProvisionalObjects {
       }
       store.commit(transaction).join();
     }
+  }
+
+  static boolean isProvisional(Store store, Uri realm) {
+    Entry entry = store.get(new Key(realm.text(), EntryForms.REALM, ""));
+    return entry != null && isProvisional(entry);
   }
 
   private static boolean isProvisional(Entry entry) {

@@ -75,7 +75,10 @@ abstract class TwoNodesFixture {
       store =
           Store.open(
               new SimulatedDisk(new Random(seed)),
-              StoreSettings.defaults().withConflicts(new MergeRules()).withTime(everLater));
+              StoreSettings.defaults()
+                  .withConflicts(new MergeRules())
+                  .withTime(everLater)
+                  .withShared(key -> !key.type().equals(PastDeclarations.OWN)));
       store.listen(
           commit -> {
             if (commit.writes().stream().anyMatch(it -> it.dot().actor().equals(store.self()))) {
