@@ -358,6 +358,13 @@ groups:
         annotations:
           summary: "Anyone can log in to {{ $labels.subject }} without proof"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#configuration
+      - alert: StarlingHistoryChangeHeld
+        expr: starling_alarm{name="history_change_held"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "An edit of the configuration would discard events of the {{ $labels.subject }}"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#configuration
       - alert: StarlingConfigMistake
         expr: starling_alarm{name="config_mistake"} == 1
         for: 5m

@@ -33,6 +33,7 @@ enum DocumentRule {
   EXPORTS(DocumentRule::exports),
   APPLIES_ALL_OR_NOTHING(ApplyRules::allOrNothing),
   DISCARDS_ONLY_BY_FORCE(ApplyRules::discardsOnlyByForce),
+  EVICTS_ONLY_BY_FORCE(EvictionRule::check),
   RESTORES(DocumentRule::restores),
   HIDES_SECRETS(DocumentRule::hidesSecrets),
   INHERITS_NOTHING(DocumentRule::inheritsNothing),

@@ -77,7 +77,7 @@ class RemovedHistoryTest {
   }
 
   @Test
-  void theBacklogOfAHistoryThatLeavesTheConfigurationFileIsCounted() throws IOException {
+  void theBacklogOfAHistoryThatIsPrunedByForceIsCounted() throws IOException {
     start(NARROW);
     publish(TOPIC, 1);
     addReaders();
@@ -85,8 +85,7 @@ class RemovedHistoryTest {
     admin("history.set", "shop", WIDE);
     publish(TOPIC, 2);
 
-    stop();
-    start();
+    pruneNarrow();
 
     awaitLosses(
         Map.of("consumer billing: history_removed", 3L, "bridge centre: history_removed", 3L));
@@ -115,6 +114,7 @@ class RemovedHistoryTest {
     }
 
     start(directory.resolve("a"), first, WIDE_IN_FILE);
+    pruneNarrow();
     try (TestNode online = node) {
       publish(TOPIC, 1);
       seekToNow();
@@ -138,6 +138,7 @@ class RemovedHistoryTest {
     }
 
     start(directory.resolve("a"), first, WIDE_IN_FILE);
+    pruneNarrow();
     try (TestNode online = node) {
       publish(TOPIC, 1);
       start(directory.resolve("b"), TestNode.joining("b", online), WIDE_IN_FILE);
@@ -190,6 +191,7 @@ class RemovedHistoryTest {
     stop();
 
     start(directory.resolve("a"), first, WIDE_IN_FILE);
+    pruneNarrow();
     try (TestNode online = node) {
       seekToNow();
       start(directory.resolve("b"), TestNode.joining("b", online), WIDE_IN_FILE);
@@ -211,6 +213,7 @@ class RemovedHistoryTest {
     start(WIDE_IN_FILE);
     seekToNow();
     stop();
+    Files.move(folder, directory.resolve("empty"));
     Files.move(hidden, folder);
     start(WIDE_IN_FILE);
 
@@ -240,6 +243,16 @@ class RemovedHistoryTest {
               assertThat(consumer().get("pending")).isEqualTo(0L);
               assertThat(consumer().get("missed_by_cause")).isEqualTo(Map.of("unreadable", 2L));
             });
+  }
+
+  private void pruneNarrow() {
+    Map<String, ?> realm =
+        Map.of("uri", "shop", "security_enabled", false, "event_history", List.of(WIDE));
+    root.call(
+            CallRequest.to("starling.realm.apply")
+                .withArgs(realm)
+                .withKwargs(Map.of("prune", true, "force", true)))
+        .join();
   }
 
   private Map<?, ?> consumer() {

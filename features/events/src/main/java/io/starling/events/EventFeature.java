@@ -1,6 +1,7 @@
 package io.starling.events;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.EvictionForecast;
 import io.starling.administration.Explainer;
 import io.starling.administration.backup.EventArchive;
 import io.starling.events.EventStorage.Name;
@@ -73,6 +74,7 @@ public final class EventFeature implements Feature, StoredData {
   private final ClusterReport erasures;
   private final StoredLogs logs;
   private final RecoverableHistories recoverable;
+  private final LogEvictions evictions;
   private final CompletableFuture<Router> started = new CompletableFuture<>();
 
   /**
@@ -156,6 +158,7 @@ public final class EventFeature implements Feature, StoredData {
               }
             });
     this.logs = new StoredLogs(storage, started::join);
+    this.evictions = new LogEvictions(logs, node.reports());
     this.recoverable = new RecoverableHistories(directory, storage.removed(), node.reports());
     this.losses = new HistoryLosses(node.realms(), node.features(), storage);
     directory.onChange(losses::changed); // The router registers its listener later.
@@ -186,7 +189,8 @@ public final class EventFeature implements Feature, StoredData {
 
   @Override
   public Extensions extensions() {
-    return Extensions.of(HistoryStorage.class, storage);
+    return Extensions.of(HistoryStorage.class, storage)
+        .and(Extensions.of(EvictionForecast.class, evictions));
   }
 
   @Override

@@ -91,6 +91,13 @@ final class StoredLogs implements EventSource, Eraser.Target {
     return history == null ? List.of() : history.log().local().spans();
   }
 
+  /** Opens this node's logs of a history, once the node has started. */
+  List<LocalLog> open(Name name) throws IOException {
+    router.get().takeUp(name.realm(), System.nanoTime());
+    DurableHistory history = storage.find(name);
+    return history == null || !storage.isStored(name) ? List.of() : history.written().all();
+  }
+
   // --------------------------------------------------------------------------------- backups
 
   @Override

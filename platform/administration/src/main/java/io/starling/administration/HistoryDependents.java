@@ -84,13 +84,43 @@ final class HistoryDependents {
   List<Effect> ofClearing(HistorySettings history) {
     long deadline = System.nanoTime() + COUNTING_TIME.toNanos();
     List<Effect> effects = new ArrayList<>();
+    for (HistoryReader reader : readersOf(history)) {
+      effects.add(new Effect(reader, history, UnreadEvents.of(reader, null, deadline)));
+    }
+    return effects;
+  }
+
+  /** Returns the readers whose unread events a history can evict at its limits. */
+  List<HistoryReader> exposedTo(HistorySettings limits) {
+    return readersOf(limits).stream()
+        .filter(reader -> limits.full() != Full.REFUSE || !reader.isAwaited())
+        .toList();
+  }
+
+  /**
+   * Returns what lower limits would do; waits for the disks.
+   *
+   * @param evicted the position after the events that they evict; null if it is unknown
+   */
+  List<Effect> ofLimiting(HistorySettings limits, @Nullable Place evicted) {
+    if (evicted != null && evicted.numbers().isEmpty()) {
+      return List.of();
+    }
+    long deadline = System.nanoTime() + COUNTING_TIME.toNanos();
+    return exposedTo(limits).stream()
+        .map(reader -> new Effect(reader, limits, UnreadEvents.upTo(evicted, reader, deadline)))
+        .toList();
+  }
+
+  private List<HistoryReader> readersOf(HistorySettings history) {
+    List<HistoryReader> found = new ArrayList<>();
     for (HistoryReader reader : readers) {
       HistorySettings own = position(reader).historyAmong(durable, reader.match(), reader.topic());
       if (own != null && name(own).equals(name(history))) {
-        effects.add(new Effect(reader, own, UnreadEvents.of(reader, null, deadline)));
+        found.add(reader);
       }
     }
-    return effects;
+    return found;
   }
 
   /** Refuses a change after which a reader's events would expire before they are due. */

@@ -1,6 +1,7 @@
 package io.starling.administration;
 
 import io.starling.administration.HistoryDependents.Effect;
+import io.starling.router.history.api.Place;
 import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
@@ -73,6 +74,7 @@ public final class LossGuard {
   private final Function<Uri, List<HistoryReader>> readers;
   private final Supplier<Explainer> features;
   private volatile @Nullable RealmInventory inventory;
+  private volatile EvictionForecast evictions = EvictionForecast.NOTHING;
 
   LossGuard(
       SecurityDirectory directory,
@@ -86,6 +88,16 @@ public final class LossGuard {
   /** Enables the counts of stored data, which need a router. */
   void countWith(RealmInventory stored) {
     inventory = stored;
+  }
+
+  /** Enables the check of lower limits, which needs the stored events. */
+  public void forecastWith(EvictionForecast forecast) {
+    evictions = forecast;
+  }
+
+  /** Makes all linked nodes open a history, and returns whether they have done so. */
+  boolean isOpenEverywhere(Realm realm, HistorySettings history) {
+    return evictions.evictedBy(realm.uri(), history).isPresent();
   }
 
   /** Returns what {@code apply} or {@code backup restore} discards. */
@@ -103,25 +115,41 @@ public final class LossGuard {
     return all;
   }
 
-  /** Returns what is lost if a realm's other histories are removed, or taken off the disk. */
+  /** Returns what is lost if a realm has only these histories, with these limits. */
   Losses ofKeeping(Realm realm, HistoryList histories) {
+    List<HistoryList.Change> changes = histories.changesSince(realm.definition().histories());
+    List<String> evicted =
+        changes.stream()
+            .filter(HistoryList.Change::lowersLimit)
+            .flatMap(change -> ofLimiting(realm, Objects.requireNonNull(change.after())).stream())
+            .toList();
     List<HistorySettings> removed =
-        histories.changesSince(realm.definition().histories()).stream()
+        changes.stream()
             .filter(change -> change.endsDurable() || change.after() == null)
             .map(change -> Objects.requireNonNull(change.before()))
             .toList();
     if (removed.isEmpty()) {
-      return new Losses(List.of(), List.of());
+      return new Losses(evicted, List.of());
     }
     Map<HistorySettings, String> stored = eventsOf(realm, removed);
     List<Effect> effects =
         new HistoryDependents(realm, readers.apply(realm.uri())).ofKeeping(histories.durable());
     return new Losses(
-        with(stored.values(), effects),
+        Stream.concat(with(stored.values(), effects).stream(), evicted.stream()).toList(),
         stored.keySet().stream()
             .filter(HistorySettings::durable)
             .map(history -> remedy(realm, history))
             .toList());
+  }
+
+  private List<String> ofLimiting(Realm realm, HistorySettings limits) {
+    HistoryDependents dependents = new HistoryDependents(realm, readers.apply(realm.uri()));
+    RealmInventory known = inventory;
+    if (known == null || dependents.exposedTo(limits).isEmpty()) {
+      return List.of();
+    }
+    Place evicted = evictions.evictedBy(realm.uri(), limits).orElse(null);
+    return with(known.unreachable(realm), dependents.ofLimiting(limits, evicted));
   }
 
   /**

@@ -86,6 +86,11 @@ record RealmInventory(MetaApi meta, Supplier<EventArchive> archive) {
     }
   }
 
+  /** Names the data that only missing members can have. */
+  List<String> unreachable(Realm realm) {
+    return unreachable(realm, contentsOf(realm));
+  }
+
   /** A member that is down matters only if it can hold all replicas of something. */
   private List<String> unreachable(Realm realm, CallOutcome contents) {
     boolean lacksNodes =

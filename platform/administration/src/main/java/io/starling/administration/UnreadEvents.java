@@ -31,7 +31,7 @@ record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
    * @param deadline by {@link System#nanoTime}
    */
   static UnreadEvents of(HistoryReader reader, @Nullable HistorySettings successor, long deadline) {
-    Backlog backlog = new Backlog(reader, successor != null);
+    Backlog backlog = new Backlog(reader, successor != null, null);
     boolean isComplete = backlog.run(reader, reader.start(), deadline);
     if (successor == null || backlog.count == 0) {
       return new UnreadEvents(backlog.count, isComplete, backlog.end);
@@ -44,6 +44,20 @@ record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
     }
     // A history that has one of the events also has all later ones.
     return new UnreadEvents(lost, isComplete || lost < backlog.count, backlog.end);
+  }
+
+  /**
+   * Counts those up to a position; waits for the disks.
+   *
+   * @param last null if it is unknown; then only a reader without unread events is sure to lose
+   *     none
+   */
+  static UnreadEvents upTo(@Nullable Place last, HistoryReader reader, long deadline) {
+    Backlog backlog = new Backlog(reader, false, last);
+    boolean isComplete = backlog.run(reader, reader.start(), deadline);
+    return last == null
+        ? new UnreadEvents(0, isComplete && backlog.count == 0, backlog.end)
+        : new UnreadEvents(backlog.count, isComplete, backlog.end);
   }
 
   boolean isNone() {
@@ -115,20 +129,26 @@ record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
 
     private final HistoryReader reader;
     private final boolean collects;
+
+    /** Where counting ends; null for the end of the history. */
+    private final @Nullable Place last;
+
     private final Set<Long> publications = new HashSet<>();
     private long count;
     private long oldestMillis = Long.MAX_VALUE;
     private boolean hasMoved;
     private volatile @Nullable Place end;
 
-    Backlog(HistoryReader reader, boolean collects) {
+    Backlog(HistoryReader reader, boolean collects, @Nullable Place last) {
+      this.last = last;
       this.reader = reader;
       this.collects = collects;
     }
 
     @Override
     boolean accept(PlacedEvent event) {
-      if (hasMoved || !reader.hasProcessed(event)) {
+      boolean isInRange = last == null || event.number() <= last.of(event.sequence());
+      if (isInRange && (hasMoved || !reader.hasProcessed(event))) {
         count++;
         oldestMillis = Math.min(oldestMillis, event.unixMillis());
         if (collects) {
@@ -142,6 +162,9 @@ record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
     public synchronized void passed(Place place) {
       if (!isOver()) {
         end = place;
+      }
+      if (last != null && place.merged(last).numbers().equals(place.numbers())) {
+        caughtUp();
       }
     }
 

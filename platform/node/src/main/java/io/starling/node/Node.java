@@ -116,7 +116,7 @@ public final class Node {
 
     features.all().start(listeners.router());
     storage.data().start();
-    cluster.gate().whenJoined(() -> features.documents().declare(effective.configuration()));
+    admin.reload().declareWhenJoined(effective.configuration());
 
     // Clients come last, so that they find the cluster's data and routes.
     listeners.sockets().open(OpenListeners::isForClients, effective, adminRoutes);

@@ -41,6 +41,15 @@ public final class HistoryList extends AbstractList<HistorySettings> implements 
       return before != null && before.durable() && (after == null || !after.durable());
     }
 
+    /** Returns whether the history stays durable, and may keep fewer unread events. */
+    public boolean lowersLimit() {
+      return before != null
+          && after != null
+          && before.durable()
+          && after.durable()
+          && !after.keepingAsMuchAs(before).equals(after);
+    }
+
     /** Returns whether the history is durable, and was not before. */
     public boolean beginsDurable() {
       return after != null && after.durable() && (before == null || !before.durable());

@@ -213,9 +213,34 @@ public record HistorySettings(
         match, uri, events, bytes, ageMax(), durable, copies, copiesMissing, full, zoneReplication);
   }
 
+  /**
+   * Returns these settings with each limit raised until it keeps the unread events that another
+   * durable history keeps.
+   */
+  public HistorySettings keepingAsMuchAs(HistorySettings other) {
+    boolean expiresSooner =
+        expiresUnread() && (!other.expiresUnread() || ageMax().compareTo(other.ageMax()) < 0);
+    return new HistorySettings(
+        match,
+        uri,
+        events == 0 || other.events == 0 ? 0 : Math.max(events, other.events),
+        Math.max(bytes, other.bytes),
+        expiresSooner ? other.time : time,
+        durable,
+        copies,
+        copiesMissing,
+        other.full == Full.REFUSE ? Full.REFUSE : full,
+        zoneReplication);
+  }
+
+  /** Returns whether the maximum age also applies to events that readers still need. */
+  public boolean expiresUnread() {
+    return time != null && !time.isZero();
+  }
+
   /** Returns whether an event expires before a consumer with this delay can process it. */
   public boolean expiresWithin(Duration delay) {
-    return time != null && !time.isZero() && full != Full.REFUSE && delay.compareTo(time) >= 0;
+    return expiresUnread() && full != Full.REFUSE && delay.compareTo(ageMax()) >= 0;
   }
 
   /** Refuses topics to which no client can publish, and a zone rule that cannot be met. */

@@ -1,5 +1,6 @@
 package io.starling.security.durable;
 
+import io.starling.router.port.HistoryList;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RoutingSettings;
 import io.starling.router.port.TrustLevels;
@@ -403,16 +404,7 @@ final class Declarations {
       // Together, since a realm is to be there before its objects.
       List<Declared<?>> first = new ArrayList<>(ofRealm);
       first.addAll(groups);
-      put(
-          realm,
-          draft ->
-              new RealmContent(
-                  definition(draft, realm, wanted),
-                  List.of(),
-                  objects(groups),
-                  List.of(),
-                  List.of()),
-          first);
+      putDefinition(realm, wanted, first, objects(groups));
     } else {
       putAll(
           realm,
@@ -439,26 +431,58 @@ final class Declarations {
         (said, some) -> new RealmContent(said, List.of(), List.of(), some, List.of()));
   }
 
+  private void putDefinition(
+      DeclaredRealm realm, Set<Key> wanted, List<Declared<?>> declared, List<Group> groups) {
+    durable.call(
+        (draft, proposal) -> {
+          List<HistoryList.Change> edits = historyEdits(draft, realm, wanted);
+          RealmDefinition definition = definition(draft, realm, wanted, edits);
+          put(
+              realm,
+              _ -> new RealmContent(definition, List.of(), groups, List.of(), List.of()),
+              declared);
+          edits.forEach(edit -> durable.heldEdits().hold(realm.uri(), edit, proposal));
+          return true;
+        });
+  }
+
+  private List<HistoryList.Change> historyEdits(
+      SecurityDirectory draft, DeclaredRealm declared, Set<Key> wanted) {
+    Realm present = draft.realm(declared.uri());
+    Key routing = declared.routing().key();
+    return present == null || !wanted.contains(routing)
+        ? List.of()
+        : StoredHistories.edits(
+            store,
+            routing,
+            declared.definition().object().histories(),
+            present.definition().histories());
+  }
+
   /**
    * Returns the definition that a realm gets. What is said of it, how it routes, and each of its
    * histories are declared and changed for themselves.
    */
   private RealmDefinition definition(
-      SecurityDirectory draft, DeclaredRealm declared, Set<Key> wanted) {
+      SecurityDirectory draft,
+      DeclaredRealm declared,
+      Set<Key> wanted,
+      List<HistoryList.Change> edits) {
     RealmDefinition said = declared.definition().object();
     Realm present = draft.realm(declared.uri());
     if (present == null) {
       return said;
     }
     RealmDefinition now = present.definition();
+    HistoryList histories = now.histories();
+    for (HistoryList.Change edit : edits) {
+      histories = StoredHistories.with(histories, edit.name(), HeldEdits.harmlessPart(edit));
+    }
     Key routing = declared.routing().key();
     return (wanted.contains(declared.definition().key()) ? said : now)
         .withRouting(
             wanted.contains(routing) ? laid(routing, said.routing(), now.routing()) : now.routing())
-        .withHistories(
-            wanted.contains(routing)
-                ? StoredHistories.laid(store, routing, said.histories(), now.histories())
-                : now.histories());
+        .withHistories(histories);
   }
 
   /** A declared user's trust level was deleted with them, and returns with them. */

@@ -69,6 +69,7 @@ public final class DurableDirectory implements Changes {
   private final SecurityDirectory.Following following;
   private final Follower follower;
   private final AbandonedRealms abandoned;
+  private final HeldEdits heldEdits;
   private final MergeRepairs repairs = new MergeRepairs(this);
   private final ReentrantLock lock = new ReentrantLock();
   private final Set<Key> transientUsers = ConcurrentHashMap.newKeySet();
@@ -98,6 +99,7 @@ public final class DurableDirectory implements Changes {
     this.directory = directory;
     this.following = directory.follow();
     this.abandoned = new AbandonedRealms(store);
+    this.heldEdits = new HeldEdits(this, store, directory);
     this.follower =
         new Follower(store, directory, following, this::isKept, this::follows, repairs::remove);
   }
@@ -147,8 +149,9 @@ public final class DurableDirectory implements Changes {
    * Lays what the configuration declares over what is kept. An object that is declared as it was at
    * the last start stays as it was changed meanwhile, even if it was removed; one that is declared
    * otherwise, or for the first time, becomes what it is declared to be; one that is declared no
-   * more is removed. Realms are never removed; see {@link AbandonedRealms}. What another node has
-   * laid already changes nothing.
+   * more is removed. Realms are never removed; see {@link AbandonedRealms}. An edit that may
+   * discard events is only noted; see {@link HeldEdits}. What another node has laid already changes
+   * nothing.
    *
    * @param realms those first that others depend upon
    * @return the realms that were declared once, and are no more
@@ -159,6 +162,11 @@ public final class DurableDirectory implements Changes {
     List<Uri> undeclared = declarations.abandoned(realms, directory);
     undeclared.forEach(declarations::abandon);
     return undeclared;
+  }
+
+  /** Returns the edits of histories that {@link #declare} has not applied. */
+  public HeldEdits heldEdits() {
+    return heldEdits;
   }
 
   /** Makes newly declared objects lose to any namesake, until {@link #confirmDeclarations}. */
@@ -260,6 +268,7 @@ public final class DurableDirectory implements Changes {
     draft.onChange(made -> follows(made, proposal));
     draft.onChange(made -> recordRemovedHistories(made, draft, proposal));
     draft.onChange(made -> recordNewHistories(made, draft, proposal));
+    draft.onChange(made -> cancelHeldEdits(made, draft, proposal));
     draft.onChange(made -> abandoned.changed(made, draft, proposal));
     present = new Present(draft, proposal);
     try {
@@ -391,6 +400,15 @@ public final class DurableDirectory implements Changes {
           .map(it -> Objects.requireNonNull(it.after()))
           .filter(it -> !HistoryRemovals.isIn(proposal.seen(), realm, it))
           .forEach(it -> onNewHistory.record(realm, it, proposal));
+    }
+  }
+
+  private void cancelHeldEdits(Change change, SecurityDirectory draft, Proposal proposal) {
+    if (change instanceof Change.DefinitionChanged || change instanceof Change.RealmRemoved) {
+      Uri realm = change.realm();
+      histories(draft, realm)
+          .changesSince(histories(directory, realm))
+          .forEach(history -> heldEdits.cancel(realm, history.name(), proposal));
     }
   }
 

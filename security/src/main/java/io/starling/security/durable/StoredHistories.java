@@ -79,7 +79,7 @@ final class StoredHistories {
                 .find(changed.id()));
   }
 
-  private static HistoryList with(HistoryList all, String name, @Nullable HistorySettings history) {
+  static HistoryList with(HistoryList all, String name, @Nullable HistorySettings history) {
     return history == null ? all.without(name) : all.with(history);
   }
 
@@ -103,43 +103,47 @@ final class StoredHistories {
     for (HistoryList.Change change : after.changesSince(before)) {
       HistorySettings history = change.after();
       if (history != null) {
-        writer.accept(
-            change.name(), Dicts.write(SerializerFormat.CBOR, RoutingDocument.history(history)));
+        writer.accept(change.name(), value(history));
       } else {
         writer.accept(change.name(), made.find(change.name()) == null ? null : GONE);
       }
     }
   }
 
+  /** Returns the value of an entry; for null, that of a deleted history. */
+  static byte[] value(@Nullable HistorySettings history) {
+    return history == null
+        ? GONE
+        : Dicts.write(SerializerFormat.CBOR, RoutingDocument.history(history));
+  }
+
   /**
-   * Lays those of a configuration over the present ones. Each is an object for itself: it changes
-   * when the configuration has it otherwise than this node laid it last, and than the last edit of
-   * any node had it.
+   * Returns how a configuration changes the present histories. Each is an object for itself: it is
+   * edited when the configuration has it otherwise than this node laid it last, and than the last
+   * edit of any node had it.
    */
-  static List<HistorySettings> laid(
-      Store store, Key routing, List<HistorySettings> declared, List<HistorySettings> present) {
+  static List<HistoryList.Change> edits(
+      Store store, Key routing, List<HistorySettings> declared, HistoryList present) {
     Map<String, HistorySettings> own = noted(store.get(PastDeclarations.own(routing)));
     Map<String, HistorySettings> edit = noted(store.get(PastDeclarations.edit(routing)));
     Map<String, HistorySettings> said = Histories.byName(declared);
-    Map<String, HistorySettings> all = Histories.byName(present);
-    Stream.of(own, edit, said)
+    return Stream.of(own, edit, said)
         .flatMap(some -> some.keySet().stream())
         .distinct()
         .filter(name -> !Objects.equals(said.get(name), own.get(name)))
         .filter(name -> !Objects.equals(said.get(name), edit.get(name)))
-        .forEach(
+        .map(
             name -> {
-              HistorySettings history = said.get(name);
-              if (history == null) {
-                all.remove(name);
-              } else if (onlySetsTime(history, own.get(name))
-                  || onlySetsTime(history, edit.get(name))) {
-                all.computeIfPresent(name, (_, stored) -> stored.withExplicitTime());
-              } else {
-                all.put(name, history);
+              HistorySettings stored = present.find(name);
+              HistorySettings wanted = said.get(name);
+              if (wanted != null
+                  && (onlySetsTime(wanted, own.get(name))
+                      || onlySetsTime(wanted, edit.get(name)))) {
+                wanted = stored == null ? null : stored.withExplicitTime();
               }
-            });
-    return List.copyOf(all.values());
+              return new HistoryList.Change(name, stored, wanted);
+            })
+        .toList();
   }
 
   /**

@@ -87,6 +87,7 @@ class StoredHistoriesTest {
                   List.of(new RealmDocuments.Document(Map.of("uri", SHOP.text()), routing)),
                   (text, methods) -> List.of())
               .realms());
+      durable.heldEdits().all().forEach(durable.heldEdits()::release);
     }
 
     void tell(Node other) {

@@ -113,7 +113,9 @@ public final class HistoryCommand {
           @Nullable String zoneReplication,
       @Option(
               names = "--force",
-              description = "Allows --no-durable even if the history has events.")
+              description =
+                  "Allows --no-durable if the history has events, and a limit that evicts unread"
+                      + " ones.")
           boolean force) {
     return admin.run(
         "history.set",

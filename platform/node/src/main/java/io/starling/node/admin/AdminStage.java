@@ -37,8 +37,8 @@ public record AdminStage(NodeParts node, NodeMonitoring monitoring, Reload reloa
     Reload reload = new Reload(effective, node, credentials);
     Condition drill = Drill.condition(node.storage().nodeName(), Drill.isIn(node.storage().path()));
     List<Condition> conditions =
-        new ArrayList<>(
-            List.of(reload.condition(), node.features().documents().condition(), drill));
+        new ArrayList<>(List.of(node.features().documents().condition(), drill));
+    conditions.addAll(reload.conditions());
     conditions.addAll(credentials.conditions());
     AdminStage stage = new AdminStage(node, new NodeMonitoring(node, conditions, stack), reload);
     stage.addProcedures(clients);

@@ -1,10 +1,12 @@
 package io.starling.node.admin;
 
+import io.starling.administration.HeldEditReview;
 import io.starling.cluster.ClusterNode;
 import io.starling.kit.Condition;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.host.Logging;
+import io.starling.node.storage.Administration;
 import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
@@ -36,6 +38,7 @@ public final class Reload {
 
   private final NodeParts node;
   private final CredentialWatch credentials;
+  private final HeldEditReview histories;
 
   /** The files that only a start reads, as they were then. */
   private final Map<Path, FileFingerprint> readAtStart;
@@ -49,6 +52,12 @@ public final class Reload {
   Reload(EffectiveConfiguration started, NodeParts node, CredentialWatch credentials) {
     this.node = node;
     this.credentials = credentials;
+    Administration administration = node.storage().administration();
+    this.histories =
+        new HeldEditReview(
+            administration.durable().heldEdits(),
+            administration.directory(),
+            administration.procedures().lossGuard());
     this.mistakes = started.mistakes();
     this.started = started.withoutRealms();
     this.latest = this.started;
@@ -56,14 +65,27 @@ public final class Reload {
         FileFingerprint.ofAll(keysOfStartFiles().flatMap(it -> it.file().stream()).toList());
   }
 
-  /** Returns the alarm for mistakes in the configuration that was read last. */
-  Condition condition() {
-    return new Condition(
-        "config_mistake",
-        Condition.Severity.WARNING,
-        () ->
-            mistakes.stream()
-                .collect(Collectors.toMap(ConfigProblem::key, ConfigProblem::toString)));
+  /** Returns the alarms for the parts of the configuration that cannot work as written. */
+  List<Condition> conditions() {
+    return List.of(
+        new Condition("history_change_held", Condition.Severity.WARNING, histories::refusals),
+        new Condition(
+            "config_mistake",
+            Condition.Severity.WARNING,
+            () ->
+                mistakes.stream()
+                    .collect(Collectors.toMap(ConfigProblem::key, ConfigProblem::toString))));
+  }
+
+  /** Applies the parts of a configuration that need the running features and the cluster's data. */
+  public void declareWhenJoined(Configuration configuration) {
+    node.cluster()
+        .gate()
+        .whenJoined(
+            () -> {
+              histories.run();
+              node.features().documents().declare(configuration);
+            });
   }
 
   /** Returns the sections that are in effect, and the changed keys that need a restart. */
@@ -96,7 +118,7 @@ public final class Reload {
    * Reloads.
    *
    * @return {@code restart}: the keys whose new values count after a restart; and, if there are
-   *     any, {@code rejected}: why files are not in use, by their keys
+   *     any, {@code rejected}: why files or edits of histories are not in use, by their keys
    * @throws ConfigException when the configuration is wrong; then all stays as it was
    */
   public synchronized Map<String, Object> run() {
@@ -116,6 +138,7 @@ public final class Reload {
           .log("the configuration was reloaded; some keys require a restart");
     }
     Map<String, String> rejected = credentials.rejected();
+    rejected.putAll(histories.refusals());
     node.listeners()
         .transport()
         .revocationProblems()
@@ -140,7 +163,7 @@ public final class Reload {
     if (!limits.equals(running.limits().connections())) {
       node.listeners().transport().limitConnections(running.limits().connections());
     }
-    node.cluster().gate().whenJoined(() -> node.features().documents().declare(written));
+    declareWhenJoined(written);
     mistakes = loaded.mistakes();
     latest = loaded.withoutRealms();
   }

@@ -1,6 +1,7 @@
 package io.starling.node.features;
 
 import io.starling.administration.AdminProcedures;
+import io.starling.administration.EvictionForecast;
 import io.starling.administration.backup.CombinedArchive;
 import io.starling.administration.backup.EventArchive;
 import io.starling.kit.Feature;
@@ -91,6 +92,9 @@ public record FeatureStage(
     procedures.explain(all.explainer());
     procedures.consult(
         all::historyReaders, () -> LossReports.durable(losses), () -> LossReports.skipped(losses));
+    procedures
+        .lossGuard()
+        .forecastWith(all.extensions().get(EvictionForecast.class, EvictionForecast.NOTHING));
     procedures.saveLossesWith(losses::flush);
     procedures.backUp(archive);
     procedures.restrictUntil(gate::isOpen);
