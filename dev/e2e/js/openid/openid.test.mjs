@@ -49,8 +49,10 @@ async function statusOfLink(url) {
 }
 
 const [app, foreign] = [await servePage(), await servePage()];
+/** The second page is on another host than the callback, so it never gets the cookie. */
+const gatewayPages = [`${urlOf(a)}/api/page`, `http://${a.http}/api/page`];
 const documents = {
-  [REALM]: { client_id: 'shop', redirect_uri: pathOf(b, 'callback'), return_urls: [`${app}/`], role_mapping: { employee: 'staff' } },
+  [REALM]: { client_id: 'shop', redirect_uri: pathOf(b, 'callback'), return_urls: [`${app}/`, ...gatewayPages], role_mapping: { employee: 'staff' } },
   [MASTER]: {
     client_id: 'console',
     redirect_uri: `${urlOf(a, 'admin-http')}/openid/${MASTER}/company/callback`,
@@ -183,11 +185,12 @@ step('an administrator adds the providers', async () => {
     await administer('openid.load', [realm, { ...common, ...document }]);
   }
   const me = { get: { action: { type: 'wamp_call', procedure: 'starling.session.self' }, response: { on_result: { body: 'ok' } } } };
+  const page = { get: { action: { type: 'static' }, response: { on_result: { body: 'a protected page' } } } };
   await administer('api.load', [{
     id: 'shop',
     realm_uri: REALM,
     defaults: { timeout: 60_000, security: { type: 'oidc', provider: 'company' } },
-    versions: { 1: { base_path: '/api', paths: { '/me': me } } },
+    versions: { 1: { base_path: '/api', paths: { '/me': me, '/page': page } } },
   }]);
   await administer('graphql.load', [REALM, `type Query { me: Me @call(procedure: "starling.session.self") } type Me { authrole: String }`]);
   await converged();
@@ -278,6 +281,16 @@ step('the console admits administrators and observers, and the audit log names t
     assert.equal(await change(page, 'late'), 401);
     await page.context().close();
   }
+});
+
+step('a gateway page sends the browser to the provider, but only once', async () => {
+  const page = await open(gatewayPages[0], await browser.newContext());
+  await signIn(page, 'ann');
+  await page.getByText('a protected page').waitFor();
+
+  await page.goto(gatewayPages[1]);
+  await page.getByText('login_not_accepted').waitFor();
+  await page.context().close();
 });
 
 step('a login survives an outage of the provider, and the loss of the node that refreshes it', async () => {

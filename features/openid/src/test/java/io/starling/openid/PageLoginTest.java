@@ -2,15 +2,18 @@ package io.starling.openid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.kit.testing.HttpApi;
 import io.starling.kit.unruly.Asked;
 import io.starling.kit.unruly.UnrulyService;
 import io.starling.testing.FullTier;
+import io.starling.transport.http.HttpSettings.Strangers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +99,21 @@ class PageLoginTest {
     for (String path : List.of("home", "same", "head", "static", "any")) {
       assertThat(browser.send("GET", "/app/" + path, LINK).statusCode()).as(path).isEqualTo(200);
     }
+  }
+
+  @Test
+  void aLinkOpensPagesInDevelopmentMode() {
+    site.node.open(
+        "local",
+        listener ->
+            listener.withHttp(listener.http().withPages(List.of("*"), Strangers.REFUSED_BY_NAME)));
+    HttpApi local = new HttpApi(Map.of("http", site.node.listeners().get("local")));
+    String[] headers =
+        Stream.concat(Stream.of(LINK), Stream.of("Cookie", site.loggedIn().cookies()))
+            .toArray(String[]::new);
+
+    assertThat(local.send("GET", "/app/home", "", headers).statusCode()).isEqualTo(200);
+    assertThat(local.send("GET", "/app/call", "", headers).statusCode()).isEqualTo(403);
   }
 
   @Test
