@@ -188,6 +188,10 @@ final class ProcedureMeta {
 
   private static List<String> prefixes(MetaCall call) {
     if (call.keyword("prefix") instanceof List<?> several) {
+      if (several.size() > Descriptions.PREFIXES_MAX) {
+        throw Refusal.invalidArgument(
+            "prefix: expected at most " + Descriptions.PREFIXES_MAX + " prefixes");
+      }
       return several.stream().map(String::valueOf).toList();
     }
     String one = call.textKeyword("prefix");

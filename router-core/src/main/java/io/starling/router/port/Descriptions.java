@@ -19,6 +19,9 @@ public interface Descriptions {
   /** Nothing is written. */
   Descriptions NONE = realm -> Map.of();
 
+  /** The maximum number of prefixes in one call of {@code starling.procedure.list}. */
+  int PREFIXES_MAX = 100;
+
   /** Returns the descriptions of a realm by procedure. */
   Map<Uri, Map<String, Object>> of(Uri realm);
 

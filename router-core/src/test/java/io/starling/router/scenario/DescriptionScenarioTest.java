@@ -35,6 +35,19 @@ class DescriptionScenarioTest extends ScriptedTest {
   }
 
   @Test
+  void aListTakesAtMost100Prefixes() {
+    play(
+        """
+        A joins
+        A -> [48, 1, {}, 'starling.procedure.list', [], {'prefix': [%1$s'a.']}]
+        A <- [50, 1, {}, [[]]]
+        A -> [48, 2, {}, 'starling.procedure.list', [], {'prefix': [%1$s'a.', 'b.']}]
+        A <- [8, 48, 2, {}, 'wamp.error.invalid_argument', ['prefix: expected at most 100 prefixes']]
+        """
+            .formatted("'com.', ".repeat(99)));
+  }
+
+  @Test
   void aCalleeDescribesItLater() {
     play(
         """

@@ -4,6 +4,7 @@ import io.starling.agents.rpc.RpcException;
 import io.starling.kit.description.Kind;
 import io.starling.kit.session.ActingSession;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.Descriptions;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
@@ -153,13 +154,15 @@ public final class Catalogs {
   }
 
   private Catalog asked(ActingSession session, long number, @Nullable Held before) {
+    List<String> prefixes =
+        undescribed.size() <= Descriptions.PREFIXES_MAX ? undescribed : List.of("");
     CallOutcome.Result outcome =
         told(
             session,
             PROCEDURES,
             Payload.of(
                 List.of(),
-                Map.of("since", before == null ? NEVER : before.version, "prefix", undescribed)));
+                Map.of("since", before == null ? NEVER : before.version, "prefix", prefixes)));
     long version = outcome.kwargs().get("version") instanceof Long told ? told : 0;
     if (before != null && before.version == version) {
       held.put(session, before.next(number, version, before.catalog));
@@ -209,8 +212,7 @@ public final class Catalogs {
       return;
     }
     for (Object each : list) {
-      if (each instanceof Map<?, ?> entry
-          && !(entry.get("match") instanceof String match && !match.equals("exact"))) {
+      if (each instanceof Map<?, ?> entry && isOffered(entry)) {
         Object said = entry.get("description");
         found.add(
             offer(
@@ -221,6 +223,13 @@ public final class Catalogs {
                     said instanceof Map<?, ?> document ? document : Map.of())));
       }
     }
+  }
+
+  /** The router lists every procedure if it cannot be asked for all prefixes in one call. */
+  private boolean isOffered(Map<?, ?> entry) {
+    String uri = String.valueOf(entry.get("uri"));
+    return !(entry.get("match") instanceof String match && !match.equals("exact"))
+        && (entry.containsKey("description") || undescribed.stream().anyMatch(uri::startsWith));
   }
 
   /** Returns an offer for a procedure that is in no catalog. */

@@ -2,6 +2,7 @@ package io.starling.agents.offer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.agents.rpc.RpcException;
 import io.starling.kit.description.Kind;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -69,8 +71,12 @@ class CatalogsTest {
   }
 
   private static Catalogs catalogs() {
+    return catalogs(List.of("com.shop."));
+  }
+
+  private static Catalogs catalogs(List<String> undescribed) {
     return new Catalogs(
-        List.of("com.shop."),
+        undescribed,
         _ -> 1,
         realm -> Names.of(realm, Map.of(), Map.of()),
         new Checks(1 << 20, () -> {}));
@@ -81,6 +87,27 @@ class CatalogsTest {
     ActingSession agent = agent(Quota.MESSAGE_RATE_PER_SESSION, 1);
 
     assertThat(catalogs().of(agent).of(Kind.TOOL)).isEmpty();
+  }
+
+  @Test
+  void morePrefixesThanTheRouterAcceptsOfferOnlyTheirProcedures() {
+    ActingSession agent = agent(Quota.PENDING_CALLS, 10);
+    ServingSession service =
+        ServingSession.open(
+                transport::connect,
+                HERE,
+                REALM,
+                "shop",
+                new ValueMemory(ValueLimits.DEFAULT),
+                () -> {})
+            .join();
+    for (String uri : List.of("com.hidden", "com.p0.first", "com.p149.last")) {
+      service.register(Uri.of(uri), RegisterOptions.DEFAULT, _ -> {}, _ -> {});
+    }
+    await().until(() -> catalogs(List.of("com.")).of(agent).of(Kind.TOOL).size() == 3);
+    List<String> many = IntStream.range(0, 150).mapToObj(i -> "com.p" + i + ".").toList();
+
+    assertThat(catalogs(many).of(agent).of(Kind.TOOL)).hasSize(2);
   }
 
   @Test
