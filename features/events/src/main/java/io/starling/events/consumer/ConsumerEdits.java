@@ -120,7 +120,11 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     if (refusal != null) {
       throw new AdminException(AdminException.NOT_AUTHORIZED, refusal);
     }
-    next = next.withProtection(next.protects() || rights.mayProtect());
+    // Loading an unchanged consumer locks out no callers, unless an exact grant asks for that.
+    boolean isUnchanged = stored != null && stored.content().equals(next);
+    if (mayProtect(edit, rights) && (!isUnchanged || rights.hasExactRegisterGrant())) {
+      next = next.withProtection(true);
+    }
     warnAboutProtection(edit, next);
     Uri earlierTopic = stored == null ? null : stored.content().document().deadLetter();
     if (!edit.isPreview() && !Objects.equals(earlierTopic, next.document().deadLetter())) {
@@ -142,6 +146,11 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     return edit.call() == null
         ? starts.declared(next)
         : next.restartedAt(starts.resolve(next.realm(), next.document()));
+  }
+
+  private boolean mayProtect(Edit<Definition> edit, CreatorRights creator) {
+    AdminCall call = edit.call();
+    return call == null || access.isAdministrator(call) || creator.mayProtect();
   }
 
   private CreatorRights rightsOf(Edit<Definition> edit, Definition consumer) {
@@ -281,9 +290,10 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     } else if (!saved.protects() && rival == null) {
       edit.warn(
           procedure
-              + " is not protected against forged events, because "
+              + " is not protected against forged events; grant "
               + saved.creator().name()
-              + " has no grant of wamp.register on exactly that URI");
+              + " wamp.register on exactly that URI and load the consumer again, or let an"
+              + " administrator change the consumer");
     }
   }
 
@@ -293,7 +303,7 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       Definition next = edit.document().content();
       Document<Definition> before = edit.before();
       boolean wasProtecting = before != null && before.content().protects();
-      if (next.protects() && !wasProtecting && !rightsOf(edit, next).mayProtect()) {
+      if (next.protects() && !wasProtecting && !mayProtect(edit, rightsOf(edit, next))) {
         throw AdminException.invalid(
             "procedure: another consumer has just reserved this procedure to protect it against"
                 + " forged events; you need a grant of wamp.call on exactly its URI");

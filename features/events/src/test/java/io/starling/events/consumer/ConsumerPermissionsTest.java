@@ -36,8 +36,11 @@ class ConsumerPermissionsTest {
   }
 
   private void grantCall(String user, String procedure) {
-    Map<String, ?> grant =
-        Map.of("roles", user, "permissions", List.of("wamp.call"), "uri", procedure);
+    grant(user, "wamp.call", procedure);
+  }
+
+  private void grant(String user, String permission, String uri) {
+    Map<String, ?> grant = Map.of("roles", user, "permissions", List.of(permission), "uri", uri);
     shop.root().call("starling.grant.create", "shop", grant).join();
   }
 
@@ -123,24 +126,57 @@ class ConsumerPermissionsTest {
     assertThat(SmallNode.outcome(shop.join(), PROCEDURE)).startsWith("done");
     assertThat(shop.get("billing")).containsEntry("protected", false);
     assertThat(created.kwargs().get("warnings").toString())
-        .contains("eve has no grant of wamp.register on exactly that URI");
+        .contains("grant eve wamp.register on exactly that URI");
   }
 
   @Test
-  void aWideRegisterGrantDoesNotLockCallersOutOfAnotherServicesProcedure() {
-    shop.join().register("com.payments.charge", _ -> null).join();
-
-    call(shop.joinAs("ann"), "create", billing("procedure", "com.payments.charge"));
-
-    assertThat(SmallNode.outcome(shop.join(), "com.payments.charge")).startsWith("done");
-    assertThat(shop.get("billing")).containsEntry("protected", false);
-  }
-
-  @Test
-  void aRealmsAdministratorProtectsAProcedureWithoutAnExactGrant() {
-    grantCall("ann", "starling.user.update");
-
+  void anyGrantToRegisterTheProcedureProtectsIt() {
     shop.create("procedure", "com.payments.charge");
+
+    assertThat(SmallNode.outcome(shop.join(), "com.payments.charge")).contains("not_authorized");
+    assertThat(shop.get("billing")).containsEntry("protected", true);
+  }
+
+  @Test
+  void aRealmsAdministratorProtectsAProcedureWithoutAGrantToRegisterIt() {
+    grantCall("eve", "starling.user.update");
+
+    call(shop.joinAs("eve"), "create", billing());
+
+    assertThat(shop.get("billing")).containsEntry("protected", true);
+  }
+
+  @Test
+  void anAdministratorsConsumerIsProtectedIfItRunsAsAUser() {
+    call(shop.root(), "load", billing("run_as", "eve"));
+    List<Object> processed = shop.work();
+    shop.history.publish(1L, Map.of());
+
+    await().until(() -> processed.contains(1L));
+    assertThat(SmallNode.outcome(shop.join(), PROCEDURE, 2)).contains("not_authorized");
+  }
+
+  @Test
+  void aStoredConsumerStaysUnprotectedUntilItChanges() {
+    WampClient eve = shop.joinAs("eve");
+    call(eve, "create", billing());
+    grant("eve", "wamp.register", "*");
+
+    call(eve, "create", billing());
+    call(shop.root(), "load", shop.get("billing"));
+    assertThat(shop.get("billing")).containsEntry("protected", false);
+
+    call(eve, "create", billing("timeout", "5s"));
+    assertThat(shop.get("billing")).containsEntry("protected", true);
+  }
+
+  @Test
+  void theGrantThatTheWarningNamesProtectsAnUnchangedConsumer() {
+    WampClient eve = shop.joinAs("eve");
+    call(eve, "create", billing());
+
+    grant("eve", "wamp.register", PROCEDURE);
+    call(eve, "create", billing());
 
     assertThat(shop.get("billing")).containsEntry("protected", true);
   }

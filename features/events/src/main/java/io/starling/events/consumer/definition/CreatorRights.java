@@ -116,23 +116,19 @@ public final class CreatorRights {
   }
 
   /**
-   * Returns whether the consumer may keep others from calling its procedure. A user's consumer may
-   * only if the procedure is the user's to protect, and no other creator has protected it.
+   * Returns whether the creator may keep others from calling the consumer's procedure: they may
+   * register it, and no other creator has protected it.
    */
   public boolean mayProtect() {
-    return definition.creator().kind() == Definition.Creator.Kind.ADMINISTRATOR
-        || (definitions.rivalOf(definition) == null && ownsProcedure());
+    return definitions.rivalOf(definition) == null
+        && missing(Action.REGISTER, definition.document().procedure(), MatchPolicy.EXACT) == null;
   }
 
-  /** A pattern grant is not enough, because it can also cover other services' procedures. */
-  private boolean ownsProcedure() {
-    Uri procedure = definition.document().procedure();
+  /** Returns whether the creator has a grant to register exactly the consumer's procedure. */
+  public boolean hasExactRegisterGrant() {
     Realm realm = directory.realm(definition.realm());
     return realm != null
-        && missing(Action.REGISTER, procedure, MatchPolicy.EXACT) == null
-        && (grants.allowEverything()
-            || grants.isAdministrator(rights)
-            || ByName.isGranted(realm, rights, Permission.REGISTER, procedure));
+        && ByName.isGranted(realm, rights, Permission.REGISTER, definition.document().procedure());
   }
 
   private Decision decision() {
