@@ -81,6 +81,7 @@ def _realm(drivers: list[str]) -> dict[str, object]:
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'wamp.session.kill_by_authid'},
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'wamp.registration.lookup'},
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'starling.retained.clear'},
+            {'permissions': ['wamp.register'], 'roles': ['staff'], 'resources': [{'uri': f'app.authorize.{driver}'} for driver in drivers]},
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'starling.policy.load'},
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'starling.consumer.create'},
         ],

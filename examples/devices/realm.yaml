@@ -23,6 +23,7 @@ grants:
   - {roles: [service], permissions: [wamp.call], uri: starling.user.add}
   - {roles: [service], permissions: [wamp.call], uri: starling.user.delete}
   - {roles: [service], permissions: [wamp.register], uri: fleet., match: prefix}
+  - {roles: [service], permissions: [wamp.register], uri: fleet.authorize}
   - {roles: [service], permissions: [wamp.publish, wamp.subscribe], uri: owners., match: prefix}
   - {roles: [service], permissions: [wamp.publish], uri: devices..status, match: wildcard}
 

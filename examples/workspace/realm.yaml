@@ -16,7 +16,8 @@ grants:
   - {roles: [people], permissions: [wamp.subscribe], uri: 'users.{authid}.', match: prefix}
   - {roles: [people], permissions: [wamp.call, starling.issue], uri: starling.ticket., match: prefix}
   - {roles: [service], permissions: [wamp.register], uri: workspace., match: prefix}
-  - {roles: [service], permissions: [wamp.register], uri: access., match: prefix}
+  - {roles: [service], permissions: [wamp.register], uri: access.authorize}
+  - {roles: [service], permissions: [wamp.register], uri: access.review}
   - {roles: [service], permissions: [wamp.call], uri: starling.session.reauthorize}
   - {roles: [database], permissions: [wamp.publish], uri: rooms., match: prefix}
   - {roles: [database], permissions: [wamp.publish], uri: users., match: prefix}

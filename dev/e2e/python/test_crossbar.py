@@ -60,6 +60,7 @@ realms:
         permissions: [wamp.call, wamp.register, wamp.publish, wamp.subscribe, starling.force_reregister]
         uri: any
       - {{roles: [public], permissions: [wamp.call, wamp.register], uri: com., match: prefix}}
+      - {{roles: [backend], permissions: [wamp.register], resources: [{{uri: com.login}}, {{uri: com.authorize}}]}}
       - {{roles: [public], permissions: [wamp.call], uri: com.admin., match: prefix, effect: deny}}
       - {{roles: [public], permissions: [wamp.call, starling.disclose_caller], uri: com.admin.status}}
   - uri: outlet

@@ -342,6 +342,7 @@ public final class Router {
             otherNodes.histories(),
             budget,
             new RemoteRouteMemory(remoteRoutes),
+            procedure -> authorizer.decidesAccess(uri, procedure),
             this::routingKey,
             loops.size(),
             now);

@@ -24,6 +24,7 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentException;
 import io.starling.security.durable.QuotaExceeded;
+import io.starling.security.model.Permission;
 import io.starling.security.ticket.Tickets;
 import io.starling.store.StoreException;
 import io.starling.wamp.message.WampUris;
@@ -571,7 +572,7 @@ public final class AdminProcedures implements Services {
     GrantRule rule = procedure.scope().grantRule();
     if (rule.isStrict() && !context.isAdministrator(own, call.principal(), uri)) {
       throw new AdminException(
-          AdminException.NOT_AUTHORIZED, "the caller needs " + rule.describe(uri));
+          AdminException.NOT_AUTHORIZED, "the caller needs " + rule.describe(Permission.CALL, uri));
     }
     if (procedure.needsPayloadGrant()
         && !context.isAdministrator(own, call.principal(), TraceProcedures.PAYLOADS)) {

@@ -218,7 +218,11 @@ final class RightsProcedures {
     if (why.outcome() == Explanation.Outcome.MALFORMED) {
       return new Judgement(Access.DENY, why, null);
     }
-    StrictGrant needed = StrictGrant.neededFor(question, uri -> rules.apply(realm.uri(), uri));
+    StrictGrant needed =
+        StrictGrant.neededFor(
+            question,
+            uri -> rules.apply(realm.uri(), uri),
+            uri -> protection.get().decidesAccess(realm.uri(), uri));
     if (needed != null && why.outcome() != Explanation.Outcome.DENIED) {
       Explanation strict =
           Subjects.explain(realm, needed.policy(realm), subject, needed.question());

@@ -248,7 +248,7 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
   private String describe(StrictGrant lacking) {
     String protector = rights.protector(realm, lacking.procedure());
     return protector == null
-        ? "it needs " + lacking.rule().describe(lacking.procedure())
+        ? "it needs " + lacking.describe()
         : protector + " protects the procedure, and no grant names its exact URI";
   }
 

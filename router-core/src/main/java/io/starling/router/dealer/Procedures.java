@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +98,7 @@ public final class Procedures {
   private final RoutingIds ids;
   private final RemoteRoutes nodes;
   private final RemoteRouteMemory memory;
+  private final Predicate<Uri> decidesAccess;
   private final Stamps orders;
   private final Contenders contenders = new Contenders();
   private final DisplacedCallees displaced = new DisplacedCallees();
@@ -115,18 +117,21 @@ public final class Procedures {
    *
    * @param writeSection the lock of the realm's write section
    * @param nodes is told of the callees of this node
+   * @param decidesAccess selects the procedures whose calls no pattern registration gets
    */
   public Procedures(
       Object writeSection,
       Uri realm,
       RoutingIds ids,
       RemoteRoutes nodes,
-      RemoteRouteMemory memory) {
+      RemoteRouteMemory memory,
+      Predicate<Uri> decidesAccess) {
     this.writeSection = writeSection;
     this.realm = realm;
     this.ids = ids;
     this.nodes = nodes;
     this.memory = memory;
+    this.decidesAccess = decidesAccess;
     this.orders = new Stamps(nodes);
   }
 
@@ -188,11 +193,17 @@ public final class Procedures {
     return size;
   }
 
-  /** Returns the registration that a call goes to (WAMP, "Pattern-based Registrations"). */
+  /**
+   * Returns the registration that a call goes to (WAMP, "Pattern-based Registrations"). That is
+   * never a pattern if the procedure decides access, because a pattern needs no exact grant.
+   */
   @Nullable Registration match(Uri procedure) {
     Snapshot now = snapshot;
     Registration found = now.byUri.matchBest(procedure);
-    return found != null ? found : now.lastResorts.matchBest(procedure);
+    Registration best = found != null ? found : now.lastResorts.matchBest(procedure);
+    return best != null && best.match != MatchPolicy.EXACT && decidesAccess.test(procedure)
+        ? now.lastResorts.get(MatchPolicy.EXACT, procedure)
+        : best;
   }
 
   /** Returns whether a call of a procedure finds somebody; from any thread. */

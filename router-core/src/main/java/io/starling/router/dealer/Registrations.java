@@ -14,7 +14,6 @@ import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Resource;
 import io.starling.router.realm.AccessRequest;
-import io.starling.router.realm.Decision;
 import io.starling.router.realm.Errors;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Error;
@@ -93,7 +92,8 @@ final class Registrations {
       problem = TaskConcurrency.problem(request.options());
     }
     if (denial != null) {
-      refuse(participant, request, denial, Decision.message(denial, Action.REGISTER, uri));
+      String text = rules.refusalMessage(denial, participant.peer, Action.REGISTER, uri, match);
+      refuse(participant, request, denial, text);
     } else if (problem != null) {
       refuse(participant, request, WampUris.INVALID_ARGUMENT, problem);
     } else if (request.options().discloseCaller() && rules.forbidsDisclosure()) {

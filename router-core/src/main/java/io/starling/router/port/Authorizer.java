@@ -26,4 +26,12 @@ public interface Authorizer {
    * realm is closed.
    */
   RealmRights in(Uri realm);
+
+  /**
+   * Returns whether a procedure is a dynamic authenticator or authorizer in a realm with security.
+   * No pattern registration gets its calls.
+   */
+  default boolean decidesAccess(Uri realm, Uri procedure) {
+    return false;
+  }
 }

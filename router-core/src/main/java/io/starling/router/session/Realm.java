@@ -72,6 +72,7 @@ public final class Realm {
    * @param nodes the other nodes
    * @param storage keeps the events that outlive the node
    * @param budget is charged with in-memory histories, retained events and deduplication ids
+   * @param decidesAccess selects the procedures whose calls no pattern registration gets
    * @param key makes the ids of subscriptions and registrations; asked for at the first one
    * @param loops the number of loops
    * @param now the present time
@@ -83,6 +84,7 @@ public final class Realm {
       HistoryStorage storage,
       MemoryBudget budget,
       RemoteRouteMemory remoteRoutes,
+      Predicate<Uri> decidesAccess,
       Supplier<byte[]> key,
       int loops,
       long now) {
@@ -104,7 +106,8 @@ public final class Realm {
             budget.account(settings.uri(), MemoryHolder.HISTORIES));
     this.topics = new Topics(writeSection, clusterName, ids, nodes, remoteRoutes, histories);
     topics.setHistories(settings.histories());
-    this.procedures = new Procedures(writeSection, clusterName, ids, nodes, remoteRoutes);
+    this.procedures =
+        new Procedures(writeSection, clusterName, ids, nodes, remoteRoutes, decidesAccess);
     this.retained = new RetainedEvents(limits.events(), stamps, incarnation);
     retained.tell(storage.retained().open(settings.uri(), retained, now));
     retained.chargeTo(budget.account(settings.uri(), MemoryHolder.RETAINED_EVENTS));

@@ -1,11 +1,9 @@
 package io.starling.security.authorization;
 
-import io.starling.router.port.DynamicAuthorizer;
 import io.starling.security.directory.Realm;
-import io.starling.security.model.DynamicAuthenticator;
+import io.starling.security.model.DecidingProcedure;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -21,15 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class DecidingProcedures {
 
-  private record Registered(Uri realm, Uri procedure) {}
-
-  private final Map<Uri, Set<Registered>> namedByRealm = new HashMap<>();
+  private final Map<Uri, Set<DecidingProcedure>> namedByRealm = new HashMap<>();
 
   /** The number of realms that name each procedure. */
-  private final Map<Registered, Integer> uses = new ConcurrentHashMap<>();
+  private final Map<DecidingProcedure, Integer> uses = new ConcurrentHashMap<>();
 
   boolean contain(Uri realm, Uri procedure) {
-    return !uses.isEmpty() && uses.containsKey(new Registered(realm, procedure));
+    return !uses.isEmpty() && uses.containsKey(new DecidingProcedure(realm, procedure));
   }
 
   /** Returns whether a realm named any procedure at its last {@link #update}. */
@@ -41,31 +37,25 @@ final class DecidingProcedures {
    * Records the procedures that a realm names now.
    *
    * @param realm null if it has been deleted
-   * @param affected gets each realm in which the protection of a procedure may have changed
+   * @param affected gets each realm in which the protection of a procedure has changed
    */
   synchronized void update(Uri uri, @Nullable Realm realm, Consumer<Uri> affected) {
-    Set<Registered> now = realm == null ? Set.of() : namedBy(realm);
-    Set<Registered> before =
+    Set<DecidingProcedure> now = realm == null ? Set.of() : realm.decidingProcedures();
+    Set<DecidingProcedure> before =
         Objects.requireNonNullElse(
             now.isEmpty() ? namedByRealm.remove(uri) : namedByRealm.put(uri, now), Set.of());
     if (now.equals(before)) {
       return;
     }
-    now.forEach(it -> uses.merge(it, 1, Integer::sum));
-    before.forEach(it -> uses.computeIfPresent(it, (_, count) -> count == 1 ? null : count - 1));
-    now.forEach(it -> affected.accept(it.realm()));
-    before.forEach(it -> affected.accept(it.realm()));
-  }
-
-  private static Set<Registered> namedBy(Realm realm) {
-    Set<Registered> all = new HashSet<>();
-    for (DynamicAuthenticator authenticator : realm.authenticators()) {
-      all.add(new Registered(authenticator.realmOr(realm.uri()), authenticator.procedure()));
+    for (DecidingProcedure procedure : now) {
+      if (uses.merge(procedure, 1, Integer::sum) == 1) {
+        affected.accept(procedure.realm());
+      }
     }
-    for (DynamicAuthorizer authorizer : realm.authorizers()) {
-      Uri home = Objects.requireNonNullElse(authorizer.realm(), realm.uri());
-      all.add(new Registered(home, authorizer.procedure()));
+    for (DecidingProcedure procedure : before) {
+      if (uses.computeIfPresent(procedure, (_, count) -> count == 1 ? null : count - 1) == null) {
+        affected.accept(procedure.realm());
+      }
     }
-    return all;
   }
 }

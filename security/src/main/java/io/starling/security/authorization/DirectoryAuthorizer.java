@@ -4,6 +4,7 @@ import io.starling.router.port.Authorizer;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RealmRights;
 import io.starling.security.directory.Change;
+import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.Uri;
@@ -35,6 +36,7 @@ public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedure
   private final ProtectedProcedures ofFeatures;
   private final DecidingProcedures deciding = new DecidingProcedures();
   private final ConcurrentMap<Uri, DirectoryRights> rights = new ConcurrentHashMap<>();
+  private volatile Consumer<Uri> onDecidingChange = _ -> {};
 
   /** Makes an authorizer that follows a directory from now on. */
   public DirectoryAuthorizer(SecurityDirectory directory) {
@@ -47,6 +49,21 @@ public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedure
     this.ofFeatures = ofFeatures;
     directory.onChange(this::changed);
     directory.realms().forEach(realm -> findDeciding(realm.uri()));
+  }
+
+  /**
+   * Reports each realm in which a procedure starts or stops deciding access. The cause can be a
+   * change of another realm, so {@link Enforcement} does not check that realm's registrations.
+   */
+  public void onDecidingChange(Consumer<Uri> listener) {
+    onDecidingChange = listener;
+  }
+
+  @Override
+  public boolean decidesAccess(Uri realm, Uri procedure) {
+    return deciding.contain(realm, procedure)
+        && directory.realm(realm) instanceof Realm found
+        && found.isSecurityEnabled();
   }
 
   @Override
@@ -119,7 +136,13 @@ public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedure
   }
 
   private void findDeciding(Uri realm) {
-    deciding.update(realm, directory.realm(realm), this::outdate);
+    deciding.update(
+        realm,
+        directory.realm(realm),
+        affected -> {
+          outdate(affected);
+          onDecidingChange.accept(affected);
+        });
   }
 
   private void outdate(Uri realm) {

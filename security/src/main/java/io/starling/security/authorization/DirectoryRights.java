@@ -46,7 +46,7 @@ final class DirectoryRights implements RealmRights {
    *
    * @param realm null when there is none
    * @param named those of the grants that count only by name
-   * @param exact the policies of protected procedures that clients have called
+   * @param exact the policies of protected procedures that clients have used
    */
   private record Present(
       long version,
@@ -94,7 +94,7 @@ final class DirectoryRights implements RealmRights {
     if (now.open()) {
       return true;
     }
-    return isCovered(rights, action, uri, match) && lacking(rights, action, uri) == null;
+    return isCovered(rights, action, uri, match) && lacking(rights, action, uri, match) == null;
   }
 
   /** Returns whether the grants allow a request, however broad they are. */
@@ -107,9 +107,16 @@ final class DirectoryRights implements RealmRights {
     return subject != null && subject.allows(Permission.of(action), uri, match);
   }
 
-  /** Returns the strict grant that a request needs and its session lacks, or null. */
-  private @Nullable StrictGrant lacking(Rights rights, Action action, Uri uri) {
-    StrictGrant needed = StrictGrant.neededFor(action, uri, it -> protection.ruleOf(name, it));
+  /**
+   * Returns the strict grant that a request needs and its session lacks, or null. A bridge needs
+   * none to register a procedure, because an administrator's document names that exact URI.
+   */
+  private @Nullable StrictGrant lacking(Rights rights, Action action, Uri uri, MatchPolicy match) {
+    StrictGrant needed =
+        StrictGrant.neededFor(
+            new Question(Permission.of(action), uri, match),
+            it -> protection.ruleOf(name, it),
+            it -> protection.decidesAccess(name, it) && !rights.equals(Rights.BRIDGE));
     return needed == null || holds(rights, needed) ? null : needed;
   }
 
@@ -124,7 +131,8 @@ final class DirectoryRights implements RealmRights {
     }
     Policy exact = now.exact().computeIfAbsent(grant.procedure(), now.policy().policy()::only);
     Policy.Subject subject = found == null ? null : Subjects.of(found, exact, rights);
-    return subject != null && subject.allows(Permission.CALL, grant.procedure(), MatchPolicy.EXACT);
+    return subject != null
+        && subject.allows(grant.permission(), grant.procedure(), MatchPolicy.EXACT);
   }
 
   @Override
@@ -132,8 +140,8 @@ final class DirectoryRights implements RealmRights {
     boolean isSurprising =
         isCovered(rights, action, uri, match)
             || (dynamic(rights) != null && !hasDenial(rights, action, uri, match));
-    StrictGrant missing = isSurprising ? lacking(rights, action, uri) : null;
-    return missing == null ? null : missing.rule().describe(missing.procedure());
+    StrictGrant missing = isSurprising ? lacking(rights, action, uri, match) : null;
+    return missing == null ? null : missing.describe();
   }
 
   @Override
@@ -145,7 +153,7 @@ final class DirectoryRights implements RealmRights {
     Policy.Subject subject = subject(now, now.policy(), rights);
     return subject != null
         && subject.allowsSome(Permission.of(action), uri, match)
-        && lacking(rights, action, uri) == null;
+        && lacking(rights, action, uri, match) == null;
   }
 
   @Override
@@ -215,7 +223,7 @@ final class DirectoryRights implements RealmRights {
 
   @Override
   public boolean deny(Rights rights, Action action, Uri uri, MatchPolicy match) {
-    StrictGrant missing = lacking(rights, action, uri);
+    StrictGrant missing = lacking(rights, action, uri, match);
     return (missing != null && !missing.rule().asksAuthorizer())
         || hasDenial(rights, action, uri, match);
   }

@@ -19,6 +19,11 @@ public interface ProtectedProcedures {
   /** Returns what protects a procedure, such as {@code consumer billing}; null if nothing does. */
   @Nullable String protector(Uri realm, Uri procedure);
 
+  /** Returns whether registering a procedure needs a grant on exactly its URI too. */
+  default boolean decidesAccess(Uri realm, Uri procedure) {
+    return false;
+  }
+
   /** Returns a number that rises whenever {@link #protector} may give another answer. */
   default long version() {
     return 0;

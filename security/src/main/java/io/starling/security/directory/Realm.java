@@ -5,6 +5,7 @@ import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmSettings;
 import io.starling.security.model.AuthMethod;
+import io.starling.security.model.DecidingProcedure;
 import io.starling.security.model.DynamicAuthenticator;
 import io.starling.security.model.Grant;
 import io.starling.security.model.GrantPrecedence;
@@ -19,10 +20,12 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -267,6 +270,19 @@ public final class Realm {
     Optional.ofNullable(authenticator()).ifPresent(all::add);
     for (Source source : effectiveSources(Role.ANONYMOUS)) {
       Optional.ofNullable(source.authenticator()).ifPresent(all::add);
+    }
+    return all;
+  }
+
+  /** Returns the procedures of all {@link #authenticators} and {@link #authorizers}. */
+  public Set<DecidingProcedure> decidingProcedures() {
+    Set<DecidingProcedure> all = new HashSet<>();
+    for (DynamicAuthenticator authenticator : authenticators()) {
+      all.add(new DecidingProcedure(authenticator.realmOr(uri()), authenticator.procedure()));
+    }
+    for (DynamicAuthorizer authorizer : authorizers()) {
+      Uri home = Objects.requireNonNullElse(authorizer.realm(), uri());
+      all.add(new DecidingProcedure(home, authorizer.procedure()));
     }
     return all;
   }

@@ -45,6 +45,11 @@ final class Problems {
     errors.add(new DocumentProblem(path, message));
   }
 
+  /** Adds what the author should know, although the document is valid. */
+  synchronized void remark(String path, String message) {
+    remarks.add(new DocumentProblem(path, message));
+  }
+
   private synchronized void report(Severity severity, Location at, String message) {
     DocumentProblem problem = new DocumentProblem(at.toString(), message);
     if (severity == Severity.WARNING) {

@@ -1,7 +1,9 @@
 package io.starling.security.document;
 
 import io.starling.router.port.RealmSettings;
+import io.starling.security.directory.MissingRegisterGrants;
 import io.starling.security.directory.Realm;
+import io.starling.security.model.DecidingProcedure;
 import io.starling.security.model.PasswordRecord;
 import io.starling.security.model.RealmContent;
 import io.starling.security.model.RealmDefinition;
@@ -82,7 +84,7 @@ public final class RealmDocuments {
    * @throws DocumentException with everything that is wrong
    */
   public static RealmDocuments read(List<Document> documents, PasswordMaker maker) {
-    return read(documents, _ -> null, _ -> null, maker, new Problems()).valid();
+    return readFile(documents, maker).valid();
   }
 
   /**
@@ -112,9 +114,22 @@ public final class RealmDocuments {
   public static List<DocumentProblem> check(
       List<Document> documents, Consumer<DocumentProblem> remarks) {
     PasswordMaker none = new SecretPasswords((_, _) -> List.of(), name -> name);
-    RealmDocuments read = read(documents, _ -> null, _ -> null, none, new Problems()).strict();
+    RealmDocuments read = readFile(documents, none).strict();
     read.remarks().forEach(remarks);
     return Stream.concat(read.problems.errors().stream(), read.warnings().stream()).toList();
+  }
+
+  /** Reads documents that stand alone, and remarks on what they lack together. */
+  private static RealmDocuments readFile(List<Document> documents, PasswordMaker maker) {
+    RealmDocuments read = read(documents, _ -> null, _ -> null, maker, new Problems());
+    List<String> uris =
+        documents.stream().map(it -> String.valueOf(it.document().get("uri"))).toList();
+    for (DecidingProcedure procedure : MissingRegisterGrants.in(read.realms)) {
+      read.problems.remark(
+          "[" + uris.indexOf(procedure.realm().text()) + "]",
+          MissingRegisterGrants.describe(procedure));
+    }
+    return read;
   }
 
   private RealmDocuments strict() {

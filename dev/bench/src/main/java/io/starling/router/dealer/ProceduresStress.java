@@ -128,7 +128,8 @@ public final class ProceduresStress {
             Uri.of("realm1"),
             IDS,
             RemoteRoutes.NONE,
-            new RemoteRouteMemory(NodeMemory.separatePool(0)));
+            new RemoteRouteMemory(NodeMemory.separatePool(0)),
+            _ -> false);
     private @Nullable LocalCallee added;
 
     final void add(Participant participant) {

@@ -57,6 +57,7 @@ final class Application {
 
   /** The authorizer refuses a session whose only role is {@link Tenant#STAFF}. */
   void startAuthorizer() {
+    tenant.grantRegistering("app.authorize");
     Testbed.get(
         tenant
             .service()

@@ -346,6 +346,7 @@ final class WampLoads {
   static void authenticateBy(Tenant tenant, String method, IntFunction<Object> results)
       throws IOException {
     serve(tenant, AUTHENTICATOR, results == null ? null : i -> result(i, results.apply(i)));
+    tenant.grantRegistering(AUTHENTICATOR);
     tenant.call(
         "realm.update",
         Tenant.REALM,
@@ -370,6 +371,7 @@ final class WampLoads {
   }
 
   private static void addAuthorizer(Tenant tenant) {
+    tenant.grantRegistering(AUTHORIZER);
     tenant.call(
         "realm.update",
         Tenant.REALM,

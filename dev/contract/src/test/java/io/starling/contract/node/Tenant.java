@@ -87,6 +87,14 @@ public final class Tenant {
     call("grant.create", REALM, grant(name, "", "call", "register", "publish", "subscribe"));
   }
 
+  /** Lets the service register a dynamic authenticator or authorizer. */
+  public void grantRegistering(String procedure) {
+    call(
+        "grant.create",
+        REALM,
+        Map.of("permissions", List.of("wamp.register"), "uri", procedure, "roles", SERVICE));
+  }
+
   public static Map<String, ?> grant(String user, String prefix, String... actions) {
     List<String> permissions = Arrays.stream(actions).map(action -> "wamp." + action).toList();
     return Map.of(

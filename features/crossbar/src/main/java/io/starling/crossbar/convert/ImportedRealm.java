@@ -1,6 +1,12 @@
 package io.starling.crossbar.convert;
 
+import io.starling.security.authorization.Policy;
+import io.starling.security.model.Grant;
+import io.starling.security.model.Grant.Effect;
+import io.starling.security.model.GrantPrecedence;
 import io.starling.security.model.Role;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,6 +34,7 @@ final class ImportedRealm {
   private final Set<String> methods = new LinkedHashSet<>();
   private final List<Mapping> sources = new ArrayList<>();
   private final List<Mapping> authorizers = new ArrayList<>();
+  private final Map<String, Section> decidingProcedures = new LinkedHashMap<>();
   private final List<Mapping> histories = new ArrayList<>();
   private final List<Mapping> policies = new ArrayList<>();
   private boolean hasMetaApi = true;
@@ -79,6 +86,11 @@ final class ImportedRealm {
     authorizers.add(Mapping.of("roles", List.of(role)).with("procedure", procedure));
   }
 
+  /** Adds an authenticator or authorizer that is registered in this realm. */
+  void addDecidingProcedure(String procedure, Section source) {
+    decidingProcedures.putIfAbsent(procedure, source);
+  }
+
   void addHistory(Mapping history) {
     histories.add(history);
   }
@@ -114,10 +126,33 @@ final class ImportedRealm {
     List<Mapping> grants = new ArrayList<>();
     roles.forEach(
         (role, rules) -> rules.forEach(rule -> grants.add(rule.toMapping(holders(role)))));
+    decidingProcedures.forEach((uri, source) -> grants.addAll(registerGrants(uri, source)));
     if (!hasMetaApi) {
       grants.add(Rule.META_API_DENIAL.toMapping(List.of("all")));
     }
     return grants;
+  }
+
+  /** Returns an exact grant for each role that may register the procedure in Crossbar.io. */
+  private List<Mapping> registerGrants(String procedure, Section source) {
+    List<String> able =
+        roles.keySet().stream().filter(role -> mayRegister(role, procedure)).toList();
+    List<String> declared = able.stream().filter(role -> !role.equals(TRUSTED)).toList();
+    if (declared.size() > 1) {
+      source.note(
+          "the roles %s may all register %s, and so decide access. Keep only the backend's grant"
+                  .formatted(String.join(", ", declared), procedure)
+              + " on that URI");
+    }
+    Rule exact = new Rule(Effect.ALLOW, List.of(Rule.REGISTER), procedure, MatchPolicy.EXACT);
+    return able.stream().map(role -> exact.toMapping(holders(role))).toList();
+  }
+
+  private boolean mayRegister(String role, String procedure) {
+    List<Grant> grants = roles.getOrDefault(role, List.of()).stream().map(Rule::toGrant).toList();
+    return new Policy(List.of(), grants, GrantPrecedence.MOST_SPECIFIC)
+        .of(Set.of(Role.ALL))
+        .allows(Rule.REGISTER, Uri.of(procedure), MatchPolicy.EXACT);
   }
 
   /** Users cannot be members of {@code anonymous}, so they get its grants by name. */

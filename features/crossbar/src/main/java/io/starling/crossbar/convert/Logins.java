@@ -105,6 +105,9 @@ final class Logins {
     }
     for (ImportedRealm realm : realms) {
       realm.useRole(ImportedRealm.TRUSTED); // The authenticator can assign it.
+      if (home == null || home.equals(realm.name())) {
+        realm.addDecidingProcedure(procedure, config);
+      }
       realm.addSource(
           method,
           source(method.equals("anonymous") ? "anonymous" : "all", method)

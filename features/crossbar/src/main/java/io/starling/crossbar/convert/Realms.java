@@ -84,7 +84,9 @@ final class Realms {
       throw role.invalid("name", "is already used by another role");
     }
     if (role.has("authorizer")) {
-      realm.addAuthorizer(name, uri(role, "authorizer"));
+      String procedure = uri(role, "authorizer");
+      realm.addAuthorizer(name, procedure);
+      realm.addDecidingProcedure(procedure, role);
     }
   }
 

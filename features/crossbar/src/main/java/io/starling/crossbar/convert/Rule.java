@@ -1,8 +1,13 @@
 package io.starling.crossbar.convert;
 
+import io.starling.security.model.Grant;
 import io.starling.security.model.Grant.Effect;
+import io.starling.security.model.Resource;
+import io.starling.security.model.Role;
 import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.Set;
 
 /** A Starling grant or denial, without the roles that have it. */
 record Rule(Effect effect, List<String> permissions, String uri, MatchPolicy match) {
@@ -36,6 +41,11 @@ record Rule(Effect effect, List<String> permissions, String uri, MatchPolicy mat
 
   static Rule allowEverywhere(List<String> permissions) {
     return new Rule(Effect.ALLOW, permissions, "", MatchPolicy.PREFIX);
+  }
+
+  /** Returns this rule as a grant or denial for everyone. */
+  Grant toGrant() {
+    return new Grant(Role.ALL, new Resource(Uri.of(uri), match), effect, Set.copyOf(permissions));
   }
 
   Mapping toMapping(List<String> roles) {

@@ -63,6 +63,46 @@ class ImporterTest {
   }
 
   @Test
+  void theRolesThatCouldRegisterAnAuthenticatorOrAuthorizerGetItsExactGrant() {
+    Conversion conversion =
+        convert(
+            """
+            version: 2
+            workers:
+            - type: router
+              realms:
+              - name: shop
+                roles:
+                - {name: guest, authorizer: app.authorize}
+                - {name: backend, permissions: [{uri: 'app.*', allow: {register: true}}]}
+                - {name: partner, permissions: [{uri: 'app.*', allow: {register: true}}]}
+                - name: customer
+                  permissions:
+                  - {uri: 'app.*', allow: {register: true}}
+                  - {uri: 'app.auth*', allow: {register: false}}
+              - name: logins
+                roles: [{name: anonymous, permissions: [{uri: '*', allow: {register: true}}]}]
+              transports:
+              - type: websocket
+                endpoint: {type: tcp, port: 9000}
+                auth:
+                  ticket: {type: dynamic, authenticator: app.login, authenticator-realm: logins}
+            """);
+
+    assertThat(conversion.yaml().lines().filter(it -> it.contains("exact")).map(String::strip))
+        .containsExactly(
+            "- {roles: [backend], uri: app.authorize, match: exact, permissions: [wamp.register]}",
+            "- {roles: [partner], uri: app.authorize, match: exact, permissions: [wamp.register]}",
+            "- {roles: [trusted], uri: app.authorize, match: exact, permissions: [wamp.register]}",
+            "- {roles: [anonymous], uri: app.login, match: exact, permissions: [wamp.register]}",
+            "- {roles: [trusted], uri: app.login, match: exact, permissions: [wamp.register]}");
+    assertThat(conversion.notes())
+        .singleElement()
+        .asString()
+        .contains("backend, partner", "app.authorize");
+  }
+
+  @Test
   void jsonAndYamlGiveTheSameResult() {
     String yaml = web("ws: {type: websocket}");
 

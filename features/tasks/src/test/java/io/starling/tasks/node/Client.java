@@ -52,6 +52,7 @@ record Client(WampClient wamp) {
           sources: [{usernames: all, authmethod: wampcra}]
           grants:
             - {permissions: [wamp.register], roles: [worker], uri: "*"}
+            - {permissions: [wamp.register], roles: [worker], uri: authorize}
             - {permissions: [wamp.call], roles: [worker], uri: starling.session.reauthorize}
           dynamic_authorizer: {procedure: authorize, timeout: 1m}
       """;

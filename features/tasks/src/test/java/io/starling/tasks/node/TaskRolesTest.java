@@ -33,6 +33,7 @@ class TaskRolesTest {
           dynamic_authenticator: {procedure: login, authmethods: [ticket], timeout: 1m}
           grants:
             - {permissions: [wamp.register], roles: [worker], uri: "*"}
+            - {permissions: [wamp.register], roles: [worker], uri: login}
             - {permissions: [wamp.call], roles: [staff], uri: "*"}
       """;
 

@@ -44,13 +44,18 @@ public record ListenerStage(Router router, NettyTransport transport, OpenListene
     Configuration configuration = storage.configuration();
     Limits limits = configuration.limits().ofRouter();
     int loops = configuration.transport().loops();
+    DirectoryAuthorizer authorizer =
+        new DirectoryAuthorizer(
+            storage.administration().directory(),
+            features.all().extensions().get(ProtectedProcedures.class, ProtectedProcedures.NONE));
     Router router =
         new Router(
             limits,
-            ports(storage, cluster, features.all()),
+            ports(storage, cluster, features.all(), authorizer),
             Router.Randomness.secure(),
             loops == 0 ? defaultLoops(Runtime.getRuntime().availableProcessors()) : loops,
             System.nanoTime());
+    authorizer.onDecidingChange(router::rightsChanged);
     connect(router, storage, features);
 
     NettyTransport transport = NettyTransport.start(router, limits, Wiring.transport(effective));
@@ -66,13 +71,13 @@ public record ListenerStage(Router router, NettyTransport transport, OpenListene
     return new ListenerStage(router, transport, sockets);
   }
 
-  private static Ports ports(StorageStage storage, ClusterStage cluster, Feature features) {
+  private static Ports ports(
+      StorageStage storage,
+      ClusterStage cluster,
+      Feature features,
+      DirectoryAuthorizer authorizer) {
     Administration administration = storage.administration();
     Logins logins = storage.logins();
-    DirectoryAuthorizer authorizer =
-        new DirectoryAuthorizer(
-            administration.directory(),
-            features.extensions().get(ProtectedProcedures.class, ProtectedProcedures.NONE));
     administration.procedures().explain(authorizer);
     return new Ports(
         administration.directory(),

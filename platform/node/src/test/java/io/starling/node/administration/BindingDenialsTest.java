@@ -53,6 +53,7 @@ class BindingDenialsTest {
           event_history: [{uri: desk.news., match: prefix}]
           grants:
             - {roles: [service], permissions: [wamp.register, wamp.publish], uri: "*"}
+            - {roles: [service], permissions: [wamp.register], uri: desk.login}
             - {roles: [service], permissions: [wamp.call], uri: wamp.session.kill_by_authrole}
             - {roles: [staff], permissions: [wamp.subscribe], uri: desk., match: prefix}
             - {roles: [staff], permissions: [wamp.call, starling.issue], uri: "*"}

@@ -48,6 +48,9 @@ class NamedGrantsTest {
             - {usernames: all, authmethod: password}
           grants:
             - {roles: [service], permissions: [wamp.register], uri: app., match: prefix}
+            - {roles: [service], permissions: [wamp.register], uri: app.login}
+            - {roles: [service], permissions: [wamp.register], uri: app.authorize}
+            - {roles: [service], permissions: [wamp.register], uri: app.partner.login}
             - {roles: [wide], permissions: [wamp.call, wamp.subscribe], uri: "*"}
             - {roles: [prefixed], permissions: [wamp.call], uri: app., match: prefix}
             - roles: [named]

@@ -44,6 +44,7 @@ class ExternalUserDiagnosisTest {
           sources: [{usernames: all, authmethod: wampcra}, {usernames: all, authmethod: ticket}]
           grants:
             - {roles: [service], permissions: [wamp.register, wamp.subscribe], uri: com., match: prefix}
+            - {roles: [service], permissions: [wamp.register], uri: com.login}
             - {roles: [staff], permissions: [wamp.call, wamp.publish], uri: com.refund}
       """;
 

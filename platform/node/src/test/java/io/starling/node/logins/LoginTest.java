@@ -74,6 +74,8 @@ class LoginTest {
             - {usernames: all, authmethod: wampcra}
           grants:
             - {permissions: [wamp.register], roles: [staff], uri: com., match: prefix}
+            - {permissions: [wamp.register], roles: [staff], uri: com.login}
+            - {permissions: [wamp.register], roles: [staff], uri: com.authorize}
           dynamic_authenticator: {procedure: com.login, authmethods: [ticket], timeout: 10s}
           dynamic_authorizer: {procedure: com.authorize, timeout: 10s}
         - uri: com.example.proofs
