@@ -89,6 +89,17 @@ class DirectoryAuthorizerTest {
   }
 
   @Test
+  void aBridgeMayRegisterAnAuthorizerButNotCallIt() {
+    defineRealm();
+    directory.define(
+        RealmDefinition.of(REALM)
+            .withAuthorizer(new DynamicAuthorizer(X, null, Duration.ofSeconds(5))));
+
+    assertThat(rights.allow(Rights.BRIDGE, Action.REGISTER, X, MatchPolicy.EXACT)).isTrue();
+    assertThat(rights.allow(Rights.BRIDGE, Action.CALL, X, MatchPolicy.EXACT)).isFalse();
+  }
+
+  @Test
   void grantCountsFromTheMomentItIsMade() {
     defineRealm();
     assertThat(may(BOB)).isFalse();

@@ -118,6 +118,12 @@ class WebhookAdministrationTest {
     WampClient bob = node.join("guarded", Authentication.wampCra("bob", "secret-of-bob"));
     Map<String, String> forger =
         Map.of("name", "forger", "topic", "com.bob", "procedure", "webhook.paid");
+    assertThat(TestNode.outcome(bob, "starling.consumer.create", "guarded", forger))
+        .contains("consumer webhook-paid protects");
+    call(
+        "grant.create",
+        "guarded",
+        Map.of("roles", "bob", "permissions", List.of("wamp.call"), "uri", "webhook.paid"));
     bob.call("starling.consumer.create", "guarded", forger).join();
 
     publish(
