@@ -14,6 +14,7 @@ import io.starling.security.document.RoutingDocument;
 import io.starling.security.model.Grant;
 import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
+import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
 import io.starling.store.Cell;
 import io.starling.store.Entry;
@@ -73,6 +74,7 @@ final class Proposal implements Edits, SecretStore.Writing {
   private final Map<Uri, Map<Grant, Boolean>> grants = new LinkedHashMap<>();
   private final List<RealmUpdate> unkept = new ArrayList<>();
   private final Set<Key> unmetered = new HashSet<>();
+  private final Set<Key> denials = new HashSet<>();
   private final List<Runnable> afterCommit = new ArrayList<>();
   private LongSupplier incarnations = Incarnation::now;
   private boolean isDeletion;
@@ -136,6 +138,9 @@ final class Proposal implements Edits, SecretStore.Writing {
               grants.computeIfAbsent(uri, _ -> new LinkedHashMap<>()).put(grant, comes);
               if (comes) {
                 put(EntryForms.of(uri, grant));
+                if (grant.effect() == Grant.Effect.DENY) {
+                  denials.add(EntryForms.key(uri, grant));
+                }
               } else {
                 remove(EntryForms.key(uri, grant));
               }
@@ -251,6 +256,16 @@ final class Proposal implements Edits, SecretStore.Writing {
 
   boolean isDeletion() {
     return isDeletion;
+  }
+
+  /** Returns whether the change writes nothing but denials and signing keys. */
+  boolean onlyRestricts() {
+    return users.isEmpty()
+        && definitions.isEmpty()
+        && entries.entrySet().stream()
+            .filter(entry -> entry.getValue().bytes != null && isMetered(entry.getKey()))
+            .map(Map.Entry::getKey)
+            .allMatch(key -> denials.contains(key) || key.type().equals(RealmKeys.KIND));
   }
 
   boolean changesDefinitions() {

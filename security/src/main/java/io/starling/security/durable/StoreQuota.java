@@ -16,8 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses changes that would make the store use more memory than {@link StoreLimits} allow, or than
- * the heap can spare.
+ * Refuses changes that would make the store use more memory than {@link StoreLimits} allow.
  *
  * <p>The quota refuses only growth that a client asks for: changes made by a session, and entries
  * that expire, such as refresh tokens. The configuration, the node's own progress records and
@@ -29,6 +28,9 @@ public final class StoreQuota {
 
   /** Entries that expire can always use this part of a limit, so a full realm can still log in. */
   private static final int EXPIRING_PART = 4;
+
+  /** Changes that take access away can exceed a limit, by more than entries that expire can. */
+  private static final int RESTRICTIONS_PERCENT = 150;
 
   private static final int WARNING_PERCENT = 90;
   private static final int SMALL_CHANGE_BYTES = 16 << 10;
@@ -67,15 +69,11 @@ public final class StoreQuota {
    * @param earlier the bytes that they add to each realm; this adds the change's own
    */
   void checkAfter(Map<String, Long> earlier, Proposal proposal, Transaction transaction) {
-    if (node.isShort() && addsLastingEntry(proposal, transaction)) {
-      throw new QuotaExceeded(
-          "the node is low on memory, and stores no new object; try again later, delete what you do"
-              + " not need, or raise the heap size");
-    }
     Map<String, Size> growth = growth(proposal, transaction);
-    if (refusal(earlier, growth) != null) {
+    int percent = proposal.onlyRestricts() ? RESTRICTIONS_PERCENT : 100;
+    if (refusal(earlier, growth, percent) != null) {
       usage.recountTombstones();
-      String refusal = refusal(earlier, growth);
+      String refusal = refusal(earlier, growth, percent);
       if (refusal != null) {
         throw new QuotaExceeded(refusal);
       }
@@ -91,15 +89,6 @@ public final class StoreQuota {
           "the heap has room for " + realmsMax + " realms; delete a realm, or raise the heap size");
     }
     limits.histories().check(before, after);
-  }
-
-  private static boolean addsLastingEntry(Proposal proposal, Transaction transaction) {
-    View seen = proposal.seen();
-    return transaction.outcome(seen).entrySet().stream()
-        .filter(entry -> sizeOf(entry.getKey(), entry.getValue()) > 0)
-        .map(Map.Entry::getKey)
-        .anyMatch(
-            key -> seen.get(key) == null && proposal.isMetered(key) && !proposal.expires(key));
   }
 
   private Map<String, Size> growth(Proposal proposal, Transaction transaction) {
@@ -137,11 +126,12 @@ public final class StoreQuota {
     return StoredHistories.isDeletionMarker(key, fields) ? 0 : EntrySize.of(key, metered);
   }
 
-  private @Nullable String refusal(Map<String, Long> earlier, Map<String, Size> growth) {
+  private @Nullable String refusal(
+      Map<String, Long> earlier, Map<String, Size> growth, int percent) {
     for (Map.Entry<String, Size> realm : growth.entrySet()) {
       Size used =
           usage.of(realm.getKey()).plus(Size.of(earlier.getOrDefault(realm.getKey(), 0L), false));
-      if (exceeds(used, realm.getValue(), limits.perRealm())) {
+      if (exceeds(used, realm.getValue(), limits.perRealm(), percent)) {
         return refusal("realm " + realm.getKey(), limits.perRealm(), "store-per-realm");
       }
     }
@@ -149,7 +139,7 @@ public final class StoreQuota {
     // While other pools are full, only large changes are refused, so a realm can still add a user.
     long total = sum.bytes() > SMALL_CHANGE_BYTES ? pool.limit() : limits.total();
     long allEarlier = earlier.values().stream().mapToLong(Long::longValue).sum();
-    return exceeds(usage.total().plus(Size.of(allEarlier, false)), sum, total)
+    return exceeds(usage.total().plus(Size.of(allEarlier, false)), sum, total, percent)
         ? refusal("all realms together", total, "store-size")
         : null;
   }
@@ -171,9 +161,9 @@ public final class StoreQuota {
         + " days";
   }
 
-  private static boolean exceeds(Size used, Size growth, long limit) {
+  private static boolean exceeds(Size used, Size growth, long limit, int percent) {
     Size after = used.plus(growth);
-    if (growth.bytes() <= 0 || after.bytes() <= limit) {
+    if (growth.bytes() <= 0 || after.bytes() * 100 / percent <= limit) {
       return false;
     }
     boolean onlyExpiring = growth.bytes() <= growth.expiring();

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RealmKeys {
 
-  private static final String KIND = "signing_key";
+  /** The kind of the keys' entries in the store. */
+  public static final String KIND = "signing_key";
 
   private final SecretStore secrets;
   private final Duration overlap;

@@ -9,9 +9,13 @@ import io.starling.security.directory.Changer;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
 import io.starling.security.document.RealmDocuments.Document;
+import io.starling.security.model.Grant;
 import io.starling.security.model.RealmContent;
 import io.starling.security.model.RealmDefinition;
+import io.starling.security.model.Resource;
+import io.starling.security.model.Role;
 import io.starling.security.model.User;
+import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
 import io.starling.store.Key;
 import io.starling.store.Store;
@@ -21,6 +25,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -116,19 +121,39 @@ class StoreQuotaTest {
   }
 
   @Test
-  void aNodeThatIsLowOnMemoryRefusesOnlyNewObjectsFromSessions() {
-    inSession(draft -> draft.putUser(SHOP, User.of("ann")));
-    node.setShort(true);
+  void aFullRealmTakesDenialsAndNewKeysUpToABound() {
+    assertThatThrownBy(() -> addGrants(Grant.Effect.ALLOW, 1_000))
+        .isInstanceOf(QuotaExceeded.class);
+    RealmKeys keys =
+        new RealmKeys(new DurableSecrets(durable), Duration.ofDays(1), Clock.systemUTC());
 
-    assertThatThrownBy(() -> inSession(draft -> draft.putUser(SHOP, User.of("bob"))))
-        .isInstanceOf(QuotaExceeded.class)
-        .hasMessageContaining("low on memory");
-    inSession(draft -> draft.putUser(SHOP, user("ann", Map.of("a", "b")).withEnabled(false)));
-    Changer.as(1, () -> put("ticket", "t", "{}", Instant.now().plusSeconds(60)));
-    durable.run(draft -> draft.putUser(SHOP, User.of("configured")));
+    addGrants(Grant.Effect.DENY, 10);
+    Changer.as(1, () -> keys.rotate(SHOP));
+    Changer.as(1, () -> keys.rotate(SHOP));
 
-    node.setShort(false);
-    inSession(draft -> draft.putUser(SHOP, User.of("bob")));
+    assertThat(keys.of(SHOP)).hasSize(2);
+    assertThatThrownBy(
+            () ->
+                inSession(
+                    draft -> {
+                      draft.addGrants(SHOP, List.of(grant(Grant.Effect.DENY, 10)));
+                      draft.putUser(SHOP, User.of("ann"));
+                    }))
+        .isInstanceOf(QuotaExceeded.class);
+    assertThatThrownBy(() -> addGrants(Grant.Effect.DENY, 1_000)).isInstanceOf(QuotaExceeded.class);
+  }
+
+  private void addGrants(Grant.Effect effect, int count) {
+    for (int i = 0; i < count; i++) {
+      Grant grant = grant(effect, i);
+      inSession(draft -> draft.addGrants(SHOP, List.of(grant)));
+    }
+  }
+
+  private static Grant grant(Grant.Effect effect, int number) {
+    Uri topic = Uri.of("com." + "x".repeat(200) + number);
+    return new Grant(
+        Role.ALL, new Resource(topic, MatchPolicy.EXACT), effect, Set.of("wamp.publish"));
   }
 
   @Test
