@@ -34,10 +34,12 @@ public final class Device extends ChannelInboundHandlerAdapter {
   private static final int SESSION_EXPIRY = 0x11;
   private static final int WILL_DELAY = 0x18;
 
-  /** A message at QoS 0 that the broker publishes if the connection is lost. */
+  /** A retained message at QoS 0 that the broker publishes if the connection is lost. */
   record Will(String topic, int value, int delaySeconds) {}
 
   private final IntConsumer receiver;
+  final CompletableFuture<Void> firstAcknowledgement = new CompletableFuture<>();
+
   private final ByteBuf input = Unpooled.buffer();
   private final CompletableFuture<Integer> connected = new CompletableFuture<>();
   private final CompletableFuture<Integer> subscribed = new CompletableFuture<>();
@@ -76,7 +78,7 @@ public final class Device extends ChannelInboundHandlerAdapter {
 
   /** A will delay needs MQTT 5, so a device with a will can neither subscribe nor publish. */
   private static ByteBuf login(String id, Will will) {
-    byte[] versionFlagsAndKeepAlive = {5, (byte) 0x84, 0, 0};
+    byte[] versionFlagsAndKeepAlive = {5, (byte) 0xA4, 0, 0};
     return text("MQTT")
         .writeBytes(versionFlagsAndKeepAlive)
         .writeBytes(onlyProperty(SESSION_EXPIRY, Integer.MAX_VALUE))
@@ -142,7 +144,8 @@ public final class Device extends ChannelInboundHandlerAdapter {
           }
           receiver.accept(body.isReadable() ? Integer.parseInt(body.toString(UTF_8)) : EMPTY);
         }
-        case PUBACK, DISCONNECT -> {}
+        case PUBACK -> firstAcknowledgement.complete(null);
+        case DISCONNECT -> {}
         default -> throw new AssertionError("unexpected packet type " + type);
       }
     }

@@ -38,6 +38,11 @@ class OrderBetweenNodesTest extends AlarmScenarios {
 
   private static final Duration DELAY = Duration.ofSeconds(15);
   private static final Duration MOMENT = Duration.ofMillis(500);
+
+  /** Less than a connection waits for an earlier will. */
+  private static final Duration SHORT_DELAY = Duration.ofMillis(1500);
+
+  private static final Duration AFTER_DELAYED_WILL = Duration.ofSeconds(5);
   private static final int FIRST = 1;
   private static final int SECOND = 2;
   private static final int THIRD = 3;
@@ -72,13 +77,28 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     qos1FollowsAnEarlierQos0();
     aNewSubscriptionGetsQos1AfterAnEarlierQos0();
     aBacklogFollowsAnEarlierQos0();
-    aWillPrecedesTheNextConnection("moves", other, false);
-    aWillPrecedesTheNextConnection("replaces", origin, false);
-    aWillPrecedesTheNextConnection("returns", origin, true);
-    aDelayedWillPrecedesTheNextConnection();
     aTestamentFollowsItsSessionsEvents();
     aRunningTaskKeepsItsRunner();
     presenceEndsWithTheLatestState();
+
+    assertOrderWhileDelayed(queue, DELAY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,realm", "1,no realm", "3,realm", "3,no realm", "3,0", "3,1", "3,2"})
+  void aWillKeepsItsOrderDuringAShortDelay(int loopCount, String queue) throws Exception {
+    startWith(loopCount);
+    aWillPrecedesTheNextConnection("moves", other, false);
+    aWillPrecedesTheNextConnection("replaces", origin, false);
+    aWillPrecedesTheNextConnection("returns", origin, true);
+    assertOrderWhileDelayed(queue, SHORT_DELAY);
+
+    steps.clear();
+    aDelayedWillPrecedesTheNextConnection();
+    assertOrderWhileDelayed(queue, AFTER_DELAYED_WILL.plus(SHORT_DELAY));
+  }
+
+  private void assertOrderWhileDelayed(String queue, Duration delay) throws Exception {
     Thread.sleep(MOMENT);
 
     link.hold(origin, selectionOf(queue));
@@ -86,7 +106,7 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     for (Step step : steps) {
       running.add(inBackground(step));
     }
-    Thread.sleep(DELAY);
+    Thread.sleep(delay);
     assertThat(link.release()).as("delayed messages").isPositive();
     for (Future<?> step : running) {
       step.get();
@@ -231,7 +251,7 @@ class OrderBetweenNodesTest extends AlarmScenarios {
       steps.add(
           () -> {
             old.close();
-            Thread.sleep(Duration.ofSeconds(5));
+            Thread.sleep(AFTER_DELAYED_WILL);
             new Device(next, topic, _ -> {}).publish(topic, 0, false, SECOND);
           });
     }
@@ -321,7 +341,40 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     bystander.get();
     move.get();
     Thread.sleep(MOMENT);
-    assertThat(received.get("mover")).containsExactly(FIRST, SECOND);
+    assertThat(received.get("mover")).containsExactlyInAnyOrder(FIRST, SECOND);
+  }
+
+  /** The will can arrive last, but does not replace the device's retained status. */
+  @ParameterizedTest
+  @CsvSource({"1,0,0", "3,0,0", "3,160,0", "3,0,1"})
+  void aLongDelayHoldsAReturningDeviceOnlyBriefly(int loopCount, int clusterSeconds, int willDelay)
+      throws Exception {
+    startWith(loopCount);
+    Thread.sleep(Duration.ofSeconds(clusterSeconds));
+    List<String> topics = IntStream.range(0, 8).mapToObj(i -> "com/status/" + i).toList();
+    List<Device> old = new ArrayList<>();
+    for (String topic : topics) {
+      old.add(withWill(origin, topic, willDelay));
+    }
+
+    link.hold(origin, selectionOf("realm"));
+    old.forEach(Device::close);
+    Thread.sleep(willDelay == 0 ? MOMENT : AFTER_DELAYED_WILL);
+    for (int i = 0; i < topics.size(); i++) {
+      Device device = new Device(fleet.hosts.get(i % 2), topics.get(i), _ -> {});
+      device.publish("com/unread", 1, false, SECOND); // It has no reason to cross the link.
+      Thread.sleep(MOMENT.plusSeconds(2));
+      assertThat(device.firstAcknowledgement).as(topics.get(i)).isCompleted();
+      device.publish(topics.get(i), 0, true, SECOND);
+    }
+
+    link.release();
+    Thread.sleep(MOMENT);
+    for (Host host : fleet.hosts) {
+      new Device(host, "reader", observer("on " + host)).subscribe("com/status/+");
+      Thread.sleep(MOMENT);
+      assertThat(received.get("on " + host)).hasSameSizeAs(topics).containsOnly(SECOND);
+    }
   }
 
   @ParameterizedTest
@@ -347,7 +400,7 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     assertThat(received.get("value")).containsExactly(FIRST);
   }
 
-  /** The successor's messages wait for the will, even if it closes its connection first. */
+  /** The successor's messages are delivered, even if it closes its connection first. */
   @ParameterizedTest
   @CsvSource({"1,0", "3,0", "3,160"})
   void aDeviceConnectsAndSubscribesWhileItsWillIsDelayed(int loopCount, int clusterSeconds)
@@ -375,11 +428,29 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     Thread.sleep(DELAY);
     link.release();
     Thread.sleep(MOMENT);
-    assertThat(received).isEqualTo(expected);
+    assertThat(received.values())
+        .allSatisfy(values -> assertThat(values).containsExactlyInAnyOrder(FIRST, SECOND));
+  }
+
+  @Test
+  void aBurstThatStopsWaitingForAWillKeepsItsOwnOrder() throws Exception {
+    List<Integer> all = publishBurst(DELAY);
+
+    assertThat(received.get("burst"))
+        .containsOnlyOnce(FIRST)
+        .filteredOn(value -> value != FIRST)
+        .isEqualTo(all.subList(1, all.size()));
   }
 
   @Test
   void aBurstThatWaitsForAWillIsNotLost() throws Exception {
+    List<Integer> all = publishBurst(SHORT_DELAY);
+
+    assertThat(received.get("burst")).isEqualTo(all);
+  }
+
+  /** Returns the values of the will, and of the next connection's messages. */
+  private List<Integer> publishBurst(Duration delay) throws Exception {
     startWith(3);
     List<Integer> all = IntStream.rangeClosed(FIRST, 3000).boxed().toList();
     new Device(other, "watcher", observer("burst")).subscribe("com/burst");
@@ -388,11 +459,10 @@ class OrderBetweenNodesTest extends AlarmScenarios {
     link.hold(origin, selectionOf("realm"));
     Device device = new Device(other, "com/burst", _ -> {});
     all.stream().skip(1).forEach(value -> device.publish("com/burst", 0, false, value));
-    Thread.sleep(DELAY);
+    Thread.sleep(delay);
     link.release();
     Thread.sleep(MOMENT.multipliedBy(4));
-
-    assertThat(received.get("burst")).isEqualTo(all);
+    return all;
   }
 
   @ParameterizedTest

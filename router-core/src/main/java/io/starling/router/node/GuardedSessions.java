@@ -59,7 +59,10 @@ final class GuardedSessions {
     this.fences = fences;
   }
 
-  /** The guardian keeps published testaments until all nodes have them, so a crash loses none. */
+  /**
+   * The guardian keeps published testaments until all nodes have them, so a crash loses none. No
+   * client waits for this fence.
+   */
   void changed(Session session, boolean publishesTestaments) {
     long id = session.id();
     if (publishesTestaments && guardian != null) {

@@ -27,7 +27,10 @@ public final class RoutedEvents {
     return routed.get(message.origin()) >= message.sequence();
   }
 
-  /** Runs {@code then} on any thread, once the events before a message are routed. */
+  /**
+   * Runs {@code then} on any thread, once the events before a message are routed. It waits for the
+   * whole backlog of the message's origin, because MQTT promises the order of a topic.
+   */
   public void await(StoredMessage message, Runnable then) {
     long origin = message.origin();
     long last = Math.max(message.sequence(), replica.table().seen().get(origin));

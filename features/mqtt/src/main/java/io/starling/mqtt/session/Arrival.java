@@ -11,14 +11,11 @@ import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.router.port.Principal;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Takes over the client id for an authenticated client, restores its session, and accepts it. */
 final class Arrival {
-
-  private static final Duration LAST_EVENTS_TIME = Duration.ofSeconds(2);
 
   private final MqttSession session;
   private final Packet.Connect connect;
@@ -63,7 +60,7 @@ final class Arrival {
       previous.evict(Client.Eviction.TAKEN_OVER, session.link().origin());
     } finally {
       FenceWait wait = new FenceWait(previous, () -> session.link().execute(this::claim));
-      previous.router().afterDelivery(session.realm().uri(), wait.start(LAST_EVENTS_TIME));
+      previous.router().afterDelivery(session.realm().uri(), wait.start());
     }
   }
 

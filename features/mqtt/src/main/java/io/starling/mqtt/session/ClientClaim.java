@@ -20,6 +20,7 @@ final class ClientClaim implements Client {
   private final Attachment attachment;
   private final String role;
   private @Nullable Arrival arrival;
+  private Runnable endPause = () -> {};
 
   /** Creates a claim that reports to {@code arrival} when the connection has the client id. */
   ClientClaim(MqttSession session, Arrival arrival, Attachment.Request request) {
@@ -42,14 +43,12 @@ final class ClientClaim implements Client {
     return () -> session.link().execute(action);
   }
 
-  /** Keeps the messages of new connections waiting until the will has reached all nodes. */
+  /** Keeps the messages of new connections waiting while the will travels to all nodes. */
   void willPublished() {
     execute(store -> store.connections().willPublished(attachment));
-    session
-        .router()
-        .afterDelivery(
-            session.realm().uri(),
-            () -> execute(store -> store.connections().willArrived(attachment)));
+    FenceWait wait =
+        new FenceWait(session, () -> execute(store -> store.connections().willArrived(attachment)));
+    session.router().afterDelivery(session.realm().uri(), wait.start());
   }
 
   /** Frees the client id. A new connection on another node waits for that. */
@@ -68,14 +67,21 @@ final class ClientClaim implements Client {
             });
   }
 
+  /** The pause has its own limit, because the will can be a delayed one, or another node's. */
   @Override
   public void pausePublishing() {
-    session.link().execute(() -> session.inbound().pause());
+    session
+        .link()
+        .execute(
+            () -> {
+              session.inbound().pause();
+              endPause = new FenceWait(session, session.inbound()::resume).start();
+            });
   }
 
   @Override
   public void resumePublishing() {
-    session.link().execute(() -> session.inbound().resume());
+    session.link().execute(() -> endPause.run());
   }
 
   @Override

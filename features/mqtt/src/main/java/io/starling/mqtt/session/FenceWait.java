@@ -4,11 +4,13 @@ import io.starling.router.loop.Timer;
 import java.time.Duration;
 
 /**
- * Waits for a fence for a limited time, so that one slow node does not stop a client.
+ * Waits for a fence for at most two seconds, so that one slow node does not stop a client.
  *
  * <p>Threads: confined to the session's loop.
  */
 final class FenceWait extends Timer {
+
+  private static final Duration LIMIT = Duration.ofSeconds(2);
 
   private final MqttSession session;
   private final Runnable then;
@@ -20,8 +22,8 @@ final class FenceWait extends Timer {
   }
 
   /** Starts the wait, and returns the action for the fence's end, which is safe for all threads. */
-  Runnable start(Duration limit) {
-    session.router().timers().schedule(this, session.now() + limit.toNanos());
+  Runnable start() {
+    session.router().timers().schedule(this, session.now() + LIMIT.toNanos());
     return () -> session.link().execute(this::passed);
   }
 

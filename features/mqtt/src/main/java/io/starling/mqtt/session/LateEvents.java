@@ -88,7 +88,11 @@ final class LateEvents extends Timer {
     }
   }
 
-  /** All nodes now queue the later messages of the filters so far. */
+  /**
+   * All nodes now queue the later messages of the filters so far. The fence is no {@link
+   * FenceWait}, because the SUBACK does not wait for it, and an early end could leave the client
+   * with an old value.
+   */
   void startFence() {
     if (fenced == latest) {
       return;
