@@ -26,7 +26,7 @@ export interface WriteOptions<Time extends Duration = number> {
   revision?: number | undefined
   /** Seconds after which the value expires. */
   ttl?: Time | undefined
-  /** Whether to wait until two nodes have the change on disk. True by default. */
+  /** Whether to wait until the change is on two disks, or on one if its node is alone. True by default. */
   stored?: boolean | undefined
   signal?: AbortSignal | undefined
 }

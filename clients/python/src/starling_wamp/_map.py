@@ -68,7 +68,7 @@ class LiveMap(Mapping[str, T]):
     async def set(
         self, topic: str, value: T, *, revision: int | None = None, ttl: Duration | None = None, stored: bool = True
     ) -> None:
-        """Writes a value, which expires after `ttl` seconds. With `stored`, waits until it is on two disks."""
+        """Writes a value, which expires after `ttl` seconds. With `stored`, waits for up to two disks."""
         if isinstance(ttl, str | datetime.timedelta):
             ttl = math.ceil(to_seconds(ttl))
         if ttl is not None and (not isinstance(ttl, int) or ttl < 1):

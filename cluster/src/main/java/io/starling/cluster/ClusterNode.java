@@ -412,6 +412,11 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     @Override
+    public boolean isAlone() {
+      return RemoteRoutes.super.isAlone() && (!isClosed || otherMembers().isEmpty());
+    }
+
+    @Override
     public List<String> outOfReach() {
       Mesh present = mesh;
       return present == null ? List.of() : present.outOfReach();

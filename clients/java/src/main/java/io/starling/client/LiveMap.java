@@ -71,7 +71,7 @@ public final class LiveMap<T extends @Nullable Object> {
     replica.listen(listener);
   }
 
-  /** Writes a value, and completes when two nodes have it on disk. */
+  /** Writes a value, and completes when it is on two disks, or on one if its node is alone. */
   public CompletableFuture<Void> set(String topic, T value) {
     return set(topic, value, UnaryOperator.identity());
   }
@@ -81,7 +81,7 @@ public final class LiveMap<T extends @Nullable Object> {
     return write(PublishRequest.to(topic).withArgs(Collections.singletonList(value)), options);
   }
 
-  /** Removes a value, and completes when two nodes have the removal on disk. */
+  /** Removes a value, and completes when the removal is stored like a write. */
   public CompletableFuture<Void> delete(String topic) {
     return delete(topic, UnaryOperator.identity());
   }

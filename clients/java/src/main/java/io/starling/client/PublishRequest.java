@@ -77,7 +77,7 @@ public record PublishRequest(
     return with(options.withRetain(true));
   }
 
-  /** Retains the event, and makes its acknowledgement wait for two nodes' disks, or for none. */
+  /** Retains the event, and makes its acknowledgement wait for up to two disks, or for none. */
   public PublishRequest withStored(boolean isStored) {
     return retaining(RetainedState.STORED, isStored);
   }

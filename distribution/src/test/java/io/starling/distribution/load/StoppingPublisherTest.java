@@ -6,17 +6,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.SessionListener;
 import io.starling.client.SubscribeRequest;
+import io.starling.kit.session.Credential;
+import io.starling.kit.session.SessionPool;
 import io.starling.node.NodeInternals;
 import io.starling.router.InternalClient;
+import io.starling.router.port.CallOutcome;
 import io.starling.router.port.IngressEvent;
+import io.starling.router.port.Origin;
 import io.starling.simulator.InVirtualTime;
 import io.starling.simulator.SimulatedProcess;
 import io.starling.simulator.Simulation;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -54,6 +60,48 @@ class StoppingPublisherTest extends AlarmScenarios {
         .join();
     Thread.sleep(Duration.ofSeconds(10));
     assertThat(acknowledged).isNotEmpty().filteredOn(number -> !stored.contains(number)).isEmpty();
+  }
+
+  @Test
+  void everyStoredWriteThatAStoppingNodeAcknowledgesIsOnAnotherNode() throws Exception {
+    Host stopping = start(2, "limits.drain-goodbye=true");
+    createRealm();
+    SessionPool sessions = NodeInternals.context(stopping.node()).newDoor().sessions();
+    stopping.process().start(() -> writeUntilKilled(sessions));
+    keepTheTransportOpen(stopping);
+    Thread.sleep(Duration.ofMillis(100));
+
+    stopping.stop();
+
+    CompletableFuture<Integer> value = new CompletableFuture<>();
+    join(fleet.hosts.getFirst())
+        .subscribe(
+            SubscribeRequest.to(ORDERS).withRetained(),
+            event -> value.complete(((Number) event.value()).intValue()));
+    assertThat(Collections.max(acknowledged)).isLessThanOrEqualTo(value.join());
+  }
+
+  private void writeUntilKilled(SessionPool sessions) {
+    var user = new Credential(Uri.of(REALM), List.of("trust"), Application.USER, "");
+    var origin = new Origin("http", "http", "127.0.0.1", Set.of(), false, null, Map.of());
+    PublishOptions stored =
+        PublishOptions.DEFAULT
+            .withAcknowledge(true)
+            .withRetain(true)
+            .withAttributes(Map.of(RetainedState.STORED, true));
+    for (int next = 0; ; next++) {
+      int number = next;
+      sessions
+          .session(user, origin)
+          .thenCompose(session -> session.publish(Uri.of(ORDERS), Payload.of(number), stored))
+          .thenAccept(
+              outcome -> {
+                if (outcome instanceof CallOutcome.Result) {
+                  acknowledged.add(number);
+                }
+              });
+      LockSupport.parkNanos(PAUSE_NANOS);
+    }
   }
 
   /** The node closes its links first, and then waits for clients that do not leave. */

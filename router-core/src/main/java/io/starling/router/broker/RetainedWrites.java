@@ -154,8 +154,8 @@ public final class RetainedWrites {
               + "; if the writer's database was restored, use 'starling retained delete'"
               + " with --reset-revisions, and write the values again");
     }
-    if (isStored(options) && replicas().isEmpty() && hasOtherMembers()) {
-      return new Failure(WampUris.UNAVAILABLE, "no second node can store the change");
+    if (isStored(options) && replicas().isEmpty() && !loop.nodes().isAlone()) {
+      return new Failure(WampUris.UNAVAILABLE, "no other node can store the change now; try again");
     }
     Failure noRoom = needsRoom(options) ? lackOfRoom(publication) : null;
     if (noRoom != null) {
@@ -310,14 +310,17 @@ public final class RetainedWrites {
     }
   }
 
-  /** Makes a confirmation wait until a topic's current state is on disk, and on a second node. */
+  /**
+   * Makes a confirmation wait until a topic's current state is on disk, and on a second node if one
+   * is reachable.
+   */
   private void awaitStored(Uri topic, Confirmation confirmation) {
     // The answer passes through the mailbox, so the writer's own watcher gets the change first.
     confirmation.await(1);
     whenOnDisk(failure -> confirmation.later().accept(failure == null ? null : UNCONFIRMED));
     List<Change> known = retained.changes(topic, loop.now());
     List<RemoteNode> replicas = replicas();
-    if (replicas.isEmpty() && hasOtherMembers()) {
+    if (replicas.isEmpty() && !loop.nodes().isAlone()) {
       confirmation.fail(UNCONFIRMED);
     } else if (!replicas.isEmpty() && !known.isEmpty()) {
       CompletableFuture<@Nullable Failure> outcome = new CompletableFuture<>();
@@ -332,16 +335,12 @@ public final class RetainedWrites {
             isConfirmed -> {
               awaited.remove(node);
               if (isConfirmed || awaited.isEmpty()) {
-                outcome.complete(isConfirmed ? null : UNCONFIRMED);
+                outcome.complete(isConfirmed || loop.nodes().isAlone() ? null : UNCONFIRMED);
               }
             });
       }
       confirmation.await(outcome);
     }
-  }
-
-  private boolean hasOtherMembers() {
-    return !loop.nodes().nodes().isEmpty() || !loop.nodes().isWhole();
   }
 
   private List<RemoteNode> replicas() {

@@ -92,6 +92,9 @@ public interface RemoteRoutes {
    * Waits until every linked node has installed the route changes that were made so far. It does
    * not wait for a node whose link ends, or whose version cannot confirm routes.
    *
+   * <p>It has no time limit, because a node without the changes would misroute calls. The answers
+   * take the control connection, so no backlog of messages delays them, and a silent link ends.
+   *
    * @param then is called once, on any thread
    */
   default void whenInstalled(Runnable then) {
@@ -100,6 +103,11 @@ public interface RemoteRoutes {
 
   /** Returns the nodes that can be reached now. */
   List<RemoteNode> nodes();
+
+  /** Returns whether no other node is reachable, unless this node has closed its links to stop. */
+  default boolean isAlone() {
+    return nodes().stream().noneMatch(RemoteNode::isReachable);
+  }
 
   /**
    * Returns the names of nodes that run and that this one has lost, or has not found: what they

@@ -369,7 +369,7 @@ class LiveStateScenarioTest extends ScenarioTest {
   }
 
   @PlayedIn(Topology.TWO_NODES)
-  void aStoredWriteAndItsRetryNeedASecondNode() {
+  void aStoredWriteAndItsRetryWaitForALinkedNode() {
     watch();
     play(
         """
@@ -382,10 +382,35 @@ class LiveStateScenarioTest extends ScenarioTest {
         node 1 thaws
         B <- [17, 2, *]
         A <- [36, $sub, *, {'topic': 'com.a', 'retained': true, ...}, [1]]
-        node 2 alone
-        B -> [16, 3, {'retain': true, 'acknowledge': true, 'x_retained_stored': true}, 'com.a', [2]]
-        B <- [8, 16, 3, {}, 'wamp.error.unavailable', [*]]
-        node 2 back
+        """);
+  }
+
+  @PlayedIn(Topology.TWO_NODES)
+  void aLoneNodeAcknowledgesStoredWrites() {
+    watch();
+    play(
+        """
+        node 1 freezes
+        B -> [16, 1, {'retain': true, 'acknowledge': true, 'x_retained_stored': true}, 'com.a', [1]]
+        B <- nothing
+        node 1 dies
+        B <- [17, 1, *]
+        B -> [16, 2, {'retain': true, 'acknowledge': true, 'x_retained_stored': true}, 'com.a', [2]]
+        B <- [17, 2, *]
+        B -> [16, 3, {'retain': true, 'acknowledge': true, 'x_retained_stored': true, 'x_retained_remove': true}, 'com.a']
+        B <- [17, 3, *]
+        """);
+  }
+
+  @PlayedIn(Topology.TWO_NODES)
+  void aFullLinkRefusesAStoredWrite() {
+    watch();
+    scenario().cluster().network().setLaneBytes(-1);
+    play(
+        """
+        B -> [16, 1, {'retain': true, 'acknowledge': true, 'x_retained_stored': true}, 'com.a', [1]]
+        B <- [8, 16, 1, {}, 'wamp.error.unavailable', [*]]
+        A <- nothing
         """);
   }
 

@@ -14,7 +14,7 @@ public final class RetainedState {
   /** The SUBSCRIBE option that follows retained events instead of publications. */
   public static final String WATCH = "x_retained_state";
 
-  /** The PUBLISH option that makes PUBLISHED wait for two nodes' disks, or for none if false. */
+  /** The PUBLISH option that makes PUBLISHED wait for up to two disks, or for none if false. */
   public static final String STORED = "x_retained_stored";
 
   /** The PUBLISH option that removes the topic's value. */
