@@ -34,10 +34,13 @@ record DiskRun(
 
   /** The log that a run was read from. */
   enum Source {
+    /** A replica that has no record of where it began. */
     REPLICA(0),
     ORIGIN(1),
     /** A replica that {@linkplain LocalLog#startsLateAt starts late}, at the run's first event. */
-    LATE_REPLICA(5);
+    LATE_REPLICA(5),
+    /** A replica that knows that it does not start late at the run's first event. */
+    FULL_REPLICA(6);
 
     /** Identifies the source in the run's header. An unknown kind is read as a replica. */
     private final byte kind;
@@ -47,7 +50,7 @@ record DiskRun(
     }
 
     private static Source of(byte kind) {
-      return kind == ORIGIN.kind ? ORIGIN : kind == LATE_REPLICA.kind ? LATE_REPLICA : REPLICA;
+      return Stream.of(values()).filter(it -> it.kind == kind).findFirst().orElse(REPLICA);
     }
   }
 
@@ -92,6 +95,11 @@ record DiskRun(
   @Override
   public boolean isOwn() {
     return source == Source.ORIGIN;
+  }
+
+  @Override
+  public boolean provesEviction() {
+    return isOwn() || source == Source.FULL_REPLICA;
   }
 
   @Override

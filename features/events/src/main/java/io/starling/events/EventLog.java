@@ -115,7 +115,13 @@ record EventLog(LocalLog log) {
   }
 
   private Source source(boolean isOwn, long from) {
-    return isOwn ? Source.ORIGIN : log.startsLateAt(from) ? Source.LATE_REPLICA : Source.REPLICA;
+    if (isOwn) {
+      return Source.ORIGIN;
+    }
+    if (log.startsLateAt(from)) {
+      return Source.LATE_REPLICA;
+    }
+    return log.knowsItsStart() ? Source.FULL_REPLICA : Source.REPLICA;
   }
 
   /** Ends a run before damage, so that another log can supply the damaged events. */

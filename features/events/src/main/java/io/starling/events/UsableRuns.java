@@ -58,7 +58,8 @@ final class UsableRuns {
    * missing.
    */
   private static boolean mayStartEarlier(Collection<DiskRun> runs, boolean canAllBeMissing) {
-    if (runs.stream().anyMatch(run -> run.isOwn() || run.from() == 1 || run.previous() != null)) {
+    if (runs.stream()
+        .anyMatch(run -> run.provesEviction() || run.from() == 1 || run.previous() != null)) {
       return false;
     }
     return canAllBeMissing

@@ -249,6 +249,47 @@ class CopyingTest {
     assertThat(firstPage(third, 1).events()).map(PlacedEvent::number).isEqualTo(ids(11, 20));
   }
 
+  @Test
+  void aReaderBehindTheOldestEventNeedsNoWriter() {
+    publisher.leave();
+    other.leave();
+    CopiedNode replica = node(20);
+    CopiedNode writer = node(20);
+    writer.publish(1, 5);
+    assertThat(writer.published()).isEmpty();
+    Place paused = endOf(firstPage(replica, 0));
+    writer.publish(6, 200);
+    assertThat(writer.published()).isEmpty();
+
+    for (int missing : List.of(1, 2)) {
+      EventPage page = pageAfter(paused, replica, List.of(), missing);
+
+      assertThat(page.events()).map(PlacedEvent::number).isEqualTo(ids(181, 200));
+      assertThat(page.missed()).isEqualTo(175);
+    }
+  }
+
+  @Test
+  void aReaderBeforeALaterReplicaWaitsForTheEarlierEvents() {
+    CopiedNode third = laterReplica();
+    EventPage earlier = firstPage(other, 1);
+    Place paused = earlier.start().after(earlier.events().getFirst());
+
+    EventPage withRecord = pageAfter(paused, third, List.of(), 1);
+    publisher.leave();
+    third.restart(CopyingTest::deleteLateStarts);
+    EventPage withoutRecord = pageAfter(paused, third, List.of(), 1);
+
+    for (EventPage page : List.of(withRecord, withoutRecord)) {
+      assertThat(page.events()).isEmpty();
+      assertThat(page.missed()).isZero();
+    }
+  }
+
+  private static Place endOf(EventPage page) {
+    return page.start().after(page.events().getLast());
+  }
+
   /** Returns a node that has the events 11 to 20, after the other one got 1 to 10 and left. */
   private CopiedNode laterReplica() {
     publisher.publish(1, 10);
@@ -335,8 +376,7 @@ class CopyingTest {
     CopiedNode replaced = node(100);
     replaced.publish(1, 20);
     assertThat(replaced.published()).isEmpty();
-    EventPage read = pageAfter(keeper, Place.START);
-    Place paused = read.start().after(read.events().getLast());
+    Place paused = endOf(pageAfter(keeper, Place.START));
     replaced.publish(21, 50);
     assertThat(replaced.published()).isEmpty();
     replaced.leave();

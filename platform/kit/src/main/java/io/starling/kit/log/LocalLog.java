@@ -247,6 +247,11 @@ public final class LocalLog {
     return lateStart.isAt(number);
   }
 
+  /** Returns whether {@link #startsLateAt} is certain. A replica from a backup does not know. */
+  public boolean knowsItsStart() {
+    return lateStart.isRecorded();
+  }
+
   // --------------------------------------------------------------------------------- reading
 
   /** Returns whether an entry is the placeholder for one that could not be read. */

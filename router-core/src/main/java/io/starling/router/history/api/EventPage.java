@@ -112,15 +112,19 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed, bool
       return !run.isOwn() && run.to() < run.from();
     }
 
+    private static boolean rulesOutEarlier(EventRun log, EventRun next) {
+      return log.isOwn() || (log.provesEviction() && log.from() >= next.from());
+    }
+
     /** Adds the events of a sequence. */
     void add(List<EventRun> logs) {
       EventRun next = logs.stream().min(BEST).orElseThrow();
       long sequence = next.sequence();
       boolean isOwed = start.has(sequence) || start.scope().isComplete();
       long gap = isOwed ? next.from() - start.of(sequence) - 1 : 0;
-      if (gap > 0 && !isWhole && logs.stream().noneMatch(EventRun::isOwn)) {
+      if (gap > 0 && !isWhole && logs.stream().noneMatch(log -> rulesOutEarlier(log, next))) {
         hasMore = true;
-        return; // Who has written them is away, and may have them.
+        return; // A missing member may have them.
       }
       List<@Nullable Entry> entries = next.events();
       int damaged = 0;

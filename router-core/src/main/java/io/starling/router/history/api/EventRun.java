@@ -14,6 +14,14 @@ public interface EventRun {
   /** Returns whether the log is that of the node which writes the sequence, and no copy. */
   boolean isOwn();
 
+  /**
+   * Returns whether the writer has no events before the first one either, if this log lacks them.
+   * That is false for a replica that may have begun after the writer's oldest event.
+   */
+  default boolean provesEviction() {
+    return isOwn();
+  }
+
   /** Returns the number of the first event, or of the one that comes next when there is none. */
   long from();
 
