@@ -154,7 +154,7 @@ final class Exchange {
         return rest;
       }
     } catch (ServerFailure failed) {
-      throw failed.hasDoneNothing() ? lost(failed.text()) : failed;
+      throw failed.afterSending();
     }
     throw lost("the server could not resume its interrupted response");
   }

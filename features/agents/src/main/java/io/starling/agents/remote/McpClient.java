@@ -85,7 +85,10 @@ final class McpClient {
     try {
       requests.moveTo(location);
     } catch (IllegalArgumentException elsewhere) {
-      throw ServerFailure.away("the server sent a redirect that " + elsewhere.getMessage());
+      throw new ServerFailure(
+          WampUris.UNAVAILABLE,
+          "the server sent a redirect that " + elsewhere.getMessage(),
+          "the server sent a redirect that cannot be followed");
     }
   }
 

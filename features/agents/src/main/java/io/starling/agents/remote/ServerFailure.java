@@ -11,6 +11,7 @@ class ServerFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final transient Uri error;
+  private final String callerText;
 
   /** The server has too much to do, and has done nothing. */
   static final class Busy extends ServerFailure {
@@ -52,7 +53,17 @@ class ServerFailure extends RuntimeException {
    *     since another callee may be asked then
    */
   ServerFailure(Uri error, String text) {
+    this(error, text, text);
+  }
+
+  /**
+   * Creates a failure whose text can name the server's address.
+   *
+   * @param callerText the text without that address
+   */
+  ServerFailure(Uri error, String text, String callerText) {
     super(text, null, false, false);
+    this.callerText = callerText;
     this.error = error;
   }
 
@@ -76,7 +87,14 @@ class ServerFailure extends RuntimeException {
     return String.valueOf(getMessage());
   }
 
+  /** Returns this failure for a call that the server may already have received. */
+  final ServerFailure afterSending() {
+    return hasDoneNothing()
+        ? new ServerFailure(WampUris.NETWORK_FAILURE, text(), callerText)
+        : this;
+  }
+
   final CallOutcome outcome() {
-    return CallOutcome.Failure.of(error, text());
+    return CallOutcome.Failure.of(error, callerText);
   }
 }

@@ -5,6 +5,7 @@ import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.documents.json.Json;
 import io.starling.kit.http.AnswerReader;
+import io.starling.kit.http.CallerText;
 import io.starling.kit.http.NoAnswer;
 import io.starling.kit.http.Unreachable;
 import io.starling.kit.http.Upstreams;
@@ -302,20 +303,27 @@ final class ServerResponse implements AnswerReader {
           new ServerFailure(WampUris.TIMEOUT, "the server did not respond in time");
       case TooLongFrameException _ -> tooLong(sizeMax);
       case Unreachable unsent ->
-          ServerFailure.away(
+          unreachable(
+              unsent,
               switch (unsent.getCause()) {
                     case UnknownHostException _ -> "cannot resolve the host name ";
                     case SSLException _ -> "no TLS: ";
                     case null, default -> "";
                   }
                   + unsent.getMessage());
-      case SSLException untrusted -> ServerFailure.away("no TLS: " + untrusted.getMessage());
+      case SSLException untrusted -> unreachable(untrusted, "no TLS: " + untrusted.getMessage());
       case DecoderException wrapped when wrapped.getCause() instanceof SSLException untrusted ->
-          ServerFailure.away("no TLS: " + untrusted.getMessage());
+          unreachable(untrusted, "no TLS: " + untrusted.getMessage());
       case null, default ->
           new ServerFailure(
               WampUris.NETWORK_FAILURE,
-              cause == null ? "the connection broke" : FailureText.of(cause));
+              cause == null ? "the connection broke" : FailureText.of(cause),
+              CallerText.of(cause));
     };
+  }
+
+  private static ServerFailure unreachable(Throwable cause, String text) {
+    return new ServerFailure(
+        WampUris.UNAVAILABLE, text, "the server is unreachable: " + CallerText.of(cause));
   }
 }

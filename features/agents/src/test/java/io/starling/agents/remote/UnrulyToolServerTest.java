@@ -97,6 +97,18 @@ class UnrulyToolServerTest {
   }
 
   @Test
+  void aCallerDoesNotLearnTheAddressOfAServerThatIsDown() throws IOException {
+    server.close();
+
+    String error =
+        await()
+            .until(
+                () -> called("usual", "hello", Duration.ofMinutes(1)),
+                outcome -> outcome.contains("wamp.error.unavailable"));
+    assertThat(error).doesNotContain("127.0.0.1");
+  }
+
+  @Test
   void callsHaveTheirOwnResultOrAnError() {
     for (Manner manner : Manner.values()) {
       server.behave(asked -> asked.header("Mcp-Name").equals("odd") ? manner : Manner.HONEST);

@@ -263,7 +263,7 @@ final class ConnectorCall {
     if (cause instanceof MemoryRefusal full && full.isFull() && dispatched == Dispatched.NO) {
       call.decline(full.error(), full.text());
     } else {
-      connector.answer(call, failure);
+      connector.answer(call, procedure, failure);
     }
   }
 

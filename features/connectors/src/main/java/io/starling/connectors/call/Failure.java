@@ -4,6 +4,7 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.starling.connectors.oauth.NoToken;
 import io.starling.documents.expression.ExpressionException;
+import io.starling.kit.http.CallerText;
 import io.starling.kit.http.Unreachable;
 import io.starling.router.port.MemoryRefusal;
 import io.starling.wamp.message.WampUris;
@@ -35,10 +36,16 @@ final class Failure extends RuntimeException {
   }
 
   private final transient Uri error;
+  private final String callerText;
   private final transient Map<String, @Nullable Object> kwargs = new LinkedHashMap<>();
 
   Failure(Uri error, String message, Dispatched dispatched) {
+    this(error, message, message, dispatched);
+  }
+
+  private Failure(Uri error, String message, String callerText, Dispatched dispatched) {
     super(message, null, false, false);
+    this.callerText = callerText;
     this.error = error;
     kwargs.put("dispatched", dispatched.name().toLowerCase(Locale.ROOT));
   }
@@ -70,11 +77,18 @@ final class Failure extends RuntimeException {
     return switch (cause) {
       case Failure known -> known;
       case NoToken none ->
-          new Failure(WampUris.UNAVAILABLE, "cannot get an OAuth2 token: " + message, Dispatched.NO)
+          new Failure(
+                  WampUris.UNAVAILABLE,
+                  "cannot get an OAuth2 token: " + message,
+                  "cannot get an OAuth2 token; the connector's status shows why",
+                  Dispatched.NO)
               .with("retry_after_ms", none.retryAfter().toMillis());
       case Unreachable _ ->
           new Failure(
-              WampUris.UNAVAILABLE, "the service is unreachable: " + message, Dispatched.NO);
+              WampUris.UNAVAILABLE,
+              "the service is unreachable: " + message,
+              "the service is unreachable: " + CallerText.of(cause),
+              Dispatched.NO);
       case TimeoutException _ ->
           new Failure(WampUris.TIMEOUT, "the service gave " + message, dispatched);
       case MemoryRefusal full -> new Failure(full.error(), full.text(), dispatched);
@@ -91,8 +105,13 @@ final class Failure extends RuntimeException {
       case IllegalArgumentException _ when dispatched == Dispatched.NO ->
           new Failure(WampUris.INVALID_ARGUMENT, message, dispatched);
       case DecoderException _ when cause.getCause() instanceof SSLException tls ->
-          new Failure(WampUris.NETWORK_FAILURE, "TLS failed: " + tls.getMessage(), dispatched);
-      case IOException _ -> new Failure(WampUris.NETWORK_FAILURE, message, dispatched);
+          new Failure(
+              WampUris.NETWORK_FAILURE,
+              "TLS failed: " + tls.getMessage(),
+              CallerText.of(cause),
+              dispatched);
+      case IOException _ ->
+          new Failure(WampUris.NETWORK_FAILURE, message, CallerText.of(cause), dispatched);
       default -> new Failure(BAD_GATEWAY, "the response is unusable: " + message, dispatched);
     };
   }
@@ -100,6 +119,11 @@ final class Failure extends RuntimeException {
   Failure with(String keyword, @Nullable Object value) {
     kwargs.put(keyword, value);
     return this;
+  }
+
+  /** Returns the message without the addresses of the service and its issuer. */
+  String callerText() {
+    return callerText;
   }
 
   Uri error() {

@@ -207,9 +207,11 @@ public final class RunningConnector implements AutoCloseable {
     return isAboutTheCall ? CallCounts.Meaning.REFUSED : CallCounts.Meaning.FAILED;
   }
 
-  void answer(ServiceCall call, Failure failure) {
-    call.error(
-        failure.error(), List.of(redact(String.valueOf(failure.getMessage()))), failure.kwargs());
+  /** Only a consumer calls a webhook's procedure, and its status needs the whole cause. */
+  void answer(ServiceCall call, Procedure procedure, Failure failure) {
+    String text =
+        procedure.isWebhook() ? String.valueOf(failure.getMessage()) : failure.callerText();
+    call.error(failure.error(), List.of(redact(text)), failure.kwargs());
   }
 
   private String redact(String text) {

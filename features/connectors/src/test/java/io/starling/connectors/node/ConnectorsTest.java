@@ -16,8 +16,10 @@ import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -220,7 +222,9 @@ class ConnectorsTest {
   void anAddressOutsideTheAllowListOpensTheBreakerAndRaisesTheAlarm() {
     load("barred", service.url().replace("127.0.0.1", "127.0.0.2"), "retries: 0", "method: GET");
 
-    assertThat(error("barred", Map.of()).args().toString()).contains("outbound.allow");
+    assertThat(error("barred", Map.of()).args().toString())
+        .contains("outbound.allow")
+        .doesNotContain("127.0.0.2");
     await()
         .pollInterval(Duration.ofMillis(1))
         .until(
@@ -231,6 +235,25 @@ class ConnectorsTest {
             () ->
                 String.valueOf(admin.call("starling.alarm.list").join().value())
                     .contains("shop/barred"));
+  }
+
+  @Test
+  void onlyTheStatusShowsTheAddressOfAServiceThatIsDown() throws IOException {
+    try (SocketChannel closed = SocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+      String address = "127.0.0.1:" + closed.socket().getLocalPort();
+      String login =
+          "login: {type: oauth2, token_url: 'http://%s/token', client_id: a, client_secret:"
+              + " {secret: key}}";
+      load("down", "http://" + address, "retries: 0", "method: GET");
+      load("tokenless", login.formatted(address), "method: GET");
+
+      for (String name : List.of("down", "tokenless")) {
+        WampException error = error(name, Map.of());
+        assertThat(error.uri().toString()).isEqualTo("wamp.error.unavailable");
+        assertThat(error.args() + " " + error.kwargs()).doesNotContain("127.0.0.1");
+        assertThat(status(name)).contains(address);
+      }
+    }
   }
 
   @Test

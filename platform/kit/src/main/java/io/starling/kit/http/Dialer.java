@@ -136,10 +136,18 @@ public final class Dialer {
             .filter(address -> reach.allows(upstream) || reach.addresses().test(address))
             .toList();
     if (allowed.isEmpty()) {
-      throw new UnknownHostException(
-          upstream.host() + " has a private address that is not in outbound.allow");
+      throw new PrivateAddress(upstream.host());
     }
     return allowed;
+  }
+
+  /** A host has no address that the node may connect to. */
+  static final class PrivateAddress extends UnknownHostException {
+    private static final long serialVersionUID = 1;
+
+    private PrivateAddress(String host) {
+      super(host + " has a private address that is not in outbound.allow");
+    }
   }
 
   /** One attempt to reach a service. Confined to its loop. */
