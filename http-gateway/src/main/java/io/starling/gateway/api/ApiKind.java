@@ -4,7 +4,6 @@ import io.starling.documents.expression.Compiler;
 import io.starling.gateway.endpoint.SignatureCheck;
 import io.starling.gateway.specification.ApiKeys;
 import io.starling.gateway.specification.KeptApi;
-import io.starling.gateway.specification.RealmPlaceholder;
 import io.starling.gateway.specification.Specification;
 import io.starling.gateway.specification.SpecificationReader;
 import io.starling.gateway.specification.SpecificationReader.Surroundings;
@@ -12,6 +11,7 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
+import io.starling.kit.document.RealmPlaceholder;
 import io.starling.kit.http.WebhookSignature;
 import io.starling.kit.report.Subject;
 import io.starling.settings.Key;
@@ -64,7 +64,13 @@ final class ApiKind implements DocumentKind<Specification> {
 
   @Override
   public Map<?, ?> inRealm(Map<?, ?> document, @Nullable Uri home) {
-    return RealmPlaceholder.filled(document, home);
+    Map<Object, @Nullable Object> api = new LinkedHashMap<>(document);
+    if (home != null) {
+      api.putIfAbsent("realm_uri", home.text());
+    }
+    return api.get("realm_uri") instanceof String realm
+        ? RealmPlaceholder.filled(ApiKeys.class, api, realm)
+        : api;
   }
 
   @Override
