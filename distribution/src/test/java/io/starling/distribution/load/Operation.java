@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 
 /**
  * What happens to a deployment while it works. To add an operation, add a constant.
@@ -238,14 +237,8 @@ enum Operation {
     End begin(Deployment on) throws Exception {
       on.site.startAll();
       BitSet before = on.ledger.acknowledgedSoFar();
-      try {
-        on.site.erase(REALM, Map.of("topic", Deployment.RETURNS));
-        on.ledger.erase(Deployment.RETURNS, before);
-      } catch (CompletionException refused) {
-        if (!String.valueOf(refused.getMessage()).contains("clocks_differ")) {
-          throw refused;
-        }
-      }
+      on.site.erase(REALM, Map.of("topic", Deployment.RETURNS));
+      on.ledger.erase(Deployment.RETURNS, before);
       return End.NOTHING;
     }
   },

@@ -20,6 +20,7 @@ import io.starling.kit.Metrics;
 import io.starling.kit.data.Damage;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.StoredData;
+import io.starling.kit.history.Erasures;
 import io.starling.kit.report.ClusterReport;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
@@ -190,7 +191,8 @@ public final class EventFeature implements Feature, StoredData {
   @Override
   public Extensions extensions() {
     return Extensions.of(HistoryStorage.class, storage)
-        .and(Extensions.of(EvictionForecast.class, evictions));
+        .and(Extensions.of(EvictionForecast.class, evictions))
+        .and(Extensions.of(Erasures.class, eraser));
   }
 
   @Override
@@ -202,7 +204,8 @@ public final class EventFeature implements Feature, StoredData {
   public List<AdminProcedure> procedures() {
     return List.of(
         new ReadProcedure(started::join, node.messaging().values()).declaration(),
-        new EraseProcedure(erasures, node.realms().secrets(), node.features(), started::join)
+        new EraseProcedure(
+                eraser, erasures, node.realms().secrets(), node.features(), started::join)
             .declaration());
   }
 

@@ -5,7 +5,9 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
+import io.starling.kit.history.Erasures;
 import io.starling.mqtt.cli.MqttCommand;
+import io.starling.mqtt.node.JournalPurger;
 import io.starling.mqtt.node.SessionArchive;
 import io.starling.mqtt.node.StoreThread;
 import io.starling.mqtt.session.MqttService;
@@ -28,6 +30,7 @@ public final class MqttProvider implements FeatureProvider<MqttSettings> {
 
   @Override
   public Feature open(MqttSettings settings, FeatureContext node) {
+    Erasures erasures = Erasures.of(node.features());
     StoreThread sessions =
         StoreThread.open(
             settings.sessions(),
@@ -35,7 +38,9 @@ public final class MqttProvider implements FeatureProvider<MqttSettings> {
             node.realms(),
             node.folders(),
             node.messaging(),
-            node.endpoints());
+            node.endpoints(),
+            erasures);
+    erasures.purgeWith(new JournalPurger(sessions, erasures, node.realms()));
     return new MqttFeature(
         node,
         sessions,

@@ -18,6 +18,7 @@ import io.starling.kit.SavedPosition;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.history.Backlog;
+import io.starling.kit.history.Erasures;
 import io.starling.kit.http.ClientTls;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
@@ -46,6 +47,21 @@ public final class BridgeFeature implements Feature {
             node.realms(),
             node.messaging(),
             node.features());
+    Erasures.of(node.features()).warnOf(this::deadLettersIn);
+  }
+
+  /** These dead letters do not name their events, so an erasure cannot find them. */
+  private List<String> deadLettersIn(Uri realm) {
+    return bridges.documents().all().stream()
+        .flatMap(
+            bridge ->
+                bridge.content().bridge().realms().stream()
+                    .filter(shared -> shared.realm().equals(realm))
+                    .flatMap(shared -> shared.topics().stream())
+                    .flatMap(entry -> entry.deadLetter().stream())
+                    .map(topic -> Erasures.deadLetters("bridge " + bridge.id(), topic)))
+        .distinct()
+        .toList();
   }
 
   @Override

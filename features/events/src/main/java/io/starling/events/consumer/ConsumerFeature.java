@@ -14,6 +14,7 @@ import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.history.Erasures;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.history.api.Place;
@@ -96,7 +97,7 @@ public final class ConsumerFeature implements Feature {
   }
 
   void start(Router router, Surroundings.Source events) {
-    consumers.start(router, events);
+    consumers.start(router, events, Erasures.of(node.features()));
   }
 
   @Override

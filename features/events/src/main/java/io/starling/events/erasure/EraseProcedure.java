@@ -4,24 +4,18 @@ import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
 import io.starling.administration.AdminCall;
-import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
-import io.starling.events.reading.FutureEvents;
 import io.starling.kit.OtherFeatures;
 import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.router.Router;
-import io.starling.router.port.UriPatterns;
 import io.starling.security.token.SecretStore;
-import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,17 +29,7 @@ public final class EraseProcedure {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** A topic is erased up to a time, so a wrong clock would erase future events, or miss some. */
-  private static final long CLOCK_DIFFERENCE_MAX_MILLIS = 5_000;
-
-  /** Events are dated by the router's clock, which follows the system's clock only loosely. */
-  private static final long CLOCK_MARGIN_MILLIS = 50;
-
-  /** Events that are published while the call runs are not this far ahead of the cutoff. */
-  private static final long FUTURE_MILLIS = 30_000;
-
-  private static final int MISDATED_MAX = 10_000;
-
+  private final Eraser eraser;
   private final ClusterReport finishedErasures;
   private final SecretStore secrets;
   private final OtherFeatures features;
@@ -53,10 +37,12 @@ public final class EraseProcedure {
 
   /** Creates the procedure. */
   public EraseProcedure(
+      Eraser eraser,
       ClusterReport finishedErasures,
       SecretStore secrets,
       OtherFeatures features,
       Supplier<Router> router) {
+    this.eraser = eraser;
     this.finishedErasures = finishedErasures;
     this.secrets = secrets;
     this.features = features;
@@ -73,69 +59,64 @@ public final class EraseProcedure {
   }
 
   private Object erase(AdminCall call) {
-    List<Erasure> erasures = erasures(call);
-    Erasure requested = erasures.getLast();
+    ErasurePlan plan = new ErasurePlan(router.get(), eraser, call);
+    List<Erasure> events = plan.ofEvents();
+    Erasure requested = events.getLast();
     call.about(requested.subject());
+    store(call, events);
+    NodeAnswers answers = await(requested);
+    Map<String, @Nullable Long> counts = new LinkedHashMap<>();
+    answers.byNode().forEach((node, report) -> counts.put(node, count(report, requested)));
+
+    // The search comes second, because consumers make no more dead letters of the events by now.
+    List<Erasure> letters = plan.ofDeadLetters(events, deadLetterTopics(call, answers));
+    if (!letters.isEmpty()) {
+      List<String> finished = eraseAll(call, letters);
+      counts.replaceAll((node, count) -> finished.contains(node) ? count : null);
+      call.warn("dead letters that were erased too: " + letters.size());
+    }
+    eraser.remainsIn(call.realm().uri()).forEach(copies -> call.warn("not erased: " + copies));
+
+    List<Map<String, @Nullable Object>> rows = rows(call, counts, answers);
+    if (letters.isEmpty()
+        && rows.stream().allMatch(row -> Long.valueOf(0).equals(row.get("events")))) {
+      call.warn("no stored event matched " + requested.subject());
+    }
+    return rows;
+  }
+
+  private List<Uri> deadLetterTopics(AdminCall call, NodeAnswers answers) {
+    List<Uri> topics =
+        features.historyReaders(call.realm().uri()).stream()
+            .flatMap(reader -> reader.deadLetterTopic().stream())
+            .distinct()
+            .toList();
+    if (!topics.isEmpty() && !(answers.silent().isEmpty() && answers.offline().isEmpty())) {
+      call.warn(
+          "not erased: dead letters that only an unreachable node has; repeat the command when it"
+              + " has returned");
+    }
+    return topics;
+  }
+
+  /** Returns the nodes that have finished some erasures in time. */
+  private List<String> eraseAll(AdminCall call, List<Erasure> erasures) {
+    Erasure last = erasures.getLast();
+    // Nodes report only their latest erasures, and the entries of one change have no order.
+    store(call, erasures.subList(0, erasures.size() - 1));
+    store(call, List.of(last));
+    return await(last).byNode().entrySet().stream()
+        .filter(report -> count(report.getValue(), last) != null)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private void store(AdminCall call, List<Erasure> erasures) {
     secrets.change(
         writing -> {
           erasures.forEach(erasure -> writing.put(erasure.entry(call.realm().uri())));
           return true;
         });
-    if (!features.historyReaders(call.realm().uri()).isEmpty()) {
-      call.warn(
-          "dead letters are separate events and were not erased; find their ids with 'history read'"
-              + " on the dead-letter topic");
-    }
-    return outcome(call, requested, await(requested));
-  }
-
-  /** Returns the requested erasure last, after those that it needs in addition. */
-  private List<Erasure> erasures(AdminCall call) {
-    long publication = call.numberKeyword("publication", 0);
-    String topic = call.textKeyword("topic");
-    if ((publication == 0) == (topic == null)) {
-      throw AdminException.invalid("specify either publication or topic");
-    }
-    if (topic == null) {
-      return List.of(Erasure.ofPublication(publication));
-    }
-    Uri uri = Uri.of(topic);
-    if (UriPatterns.mistake(MatchPolicy.EXACT, uri) != null) {
-      throw AdminException.invalid("topic: expected one exact topic, found '" + topic + "'");
-    }
-    long cutoff = awaitCutoff();
-    List<Erasure> erasures = new ArrayList<>();
-    misdated(call, uri, cutoff).forEach(id -> erasures.add(Erasure.ofPublication(id)));
-    erasures.add(Erasure.ofTopic(uri, cutoff));
-    return erasures;
-  }
-
-  /** Returns the events that a clock has dated after the cutoff before it was corrected. */
-  private Set<Long> misdated(AdminCall call, Uri topic, long cutoff) {
-    Set<Long> found =
-        FutureEvents.find(router.get(), call.realm(), topic, cutoff + FUTURE_MILLIS, MISDATED_MAX);
-    if (found.size() > MISDATED_MAX) {
-      call.warn(
-          "too many events have timestamps in the future to erase them all at once; repeat the"
-              + " command to erase the rest");
-    }
-    return found;
-  }
-
-  /** Returns a time that follows all earlier events, and waits until every clock has passed it. */
-  private long awaitCutoff() {
-    LongSummaryStatistics offsets = router.get().clockOffsets();
-    long difference = offsets.getMax() - offsets.getMin();
-    if (difference > CLOCK_DIFFERENCE_MAX_MILLIS) {
-      throw new AdminException(
-          "clocks_differ",
-          "nothing was erased: the nodes' clocks differ by "
-              + difference / 1_000
-              + " seconds; synchronize them, or erase single publications");
-    }
-    long cutoff = System.currentTimeMillis() + offsets.getMax() + CLOCK_MARGIN_MILLIS;
-    pause(Duration.ofMillis(difference + 2 * CLOCK_MARGIN_MILLIS));
-    return cutoff;
   }
 
   private NodeAnswers await(Erasure erasure) {
@@ -150,7 +131,7 @@ public final class EraseProcedure {
     }
   }
 
-  private static void pause(Duration time) {
+  static void pause(Duration time) {
     try {
       Thread.sleep(time);
     } catch (InterruptedException interrupted) {
@@ -166,9 +147,10 @@ public final class EraseProcedure {
         : null;
   }
 
-  private static Object outcome(AdminCall call, Erasure erasure, NodeAnswers answers) {
+  private static List<Map<String, @Nullable Object>> rows(
+      AdminCall call, Map<String, @Nullable Long> counts, NodeAnswers answers) {
     List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-    answers.byNode().forEach((name, report) -> rows.add(row(name, count(report, erasure))));
+    counts.forEach((name, count) -> rows.add(row(name, count)));
     for (String name :
         Stream.concat(answers.silent().stream(), answers.offline().stream()).toList()) {
       rows.add(row(name, null));
@@ -177,9 +159,6 @@ public final class EraseProcedure {
     for (String name : answers.outdated()) {
       rows.add(row(name, null));
       call.warn("node " + name + " runs an older version, and erases the events after its upgrade");
-    }
-    if (rows.stream().allMatch(row -> Long.valueOf(0).equals(row.get("events")))) {
-      call.warn("no stored event matched " + erasure.subject());
     }
     return rows;
   }

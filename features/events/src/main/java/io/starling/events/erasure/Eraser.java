@@ -1,6 +1,7 @@
 package io.starling.events.erasure;
 
 import io.starling.kit.Periodic;
+import io.starling.kit.history.Erasures;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -10,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: safe for all; never waits.
  */
-public final class Eraser implements AutoCloseable {
+public final class Eraser implements Erasures, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Eraser.class);
 
@@ -52,6 +55,8 @@ public final class Eraser implements AutoCloseable {
   /** The number of erased events, by the tokens of the latest erasures. Guarded by itself. */
   private final SequencedMap<String, Long> recent = new LinkedHashMap<>();
 
+  private final List<Purger> purgers = new CopyOnWriteArrayList<>();
+  private final List<Remains> remains = new CopyOnWriteArrayList<>();
   private final AtomicBoolean isRepeating = new AtomicBoolean();
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
@@ -80,6 +85,32 @@ public final class Eraser implements AutoCloseable {
   /** Returns the erasures of a realm; null if it has none. */
   public @Nullable RealmErasures of(Uri realm) {
     return realms.get(realm);
+  }
+
+  @Override
+  public boolean covers(Uri realm, long publication, long unixMillis, Supplier<Uri> topic) {
+    RealmErasures erasures = realms.get(realm);
+    return erasures != null && erasures.covers(publication, unixMillis, topic);
+  }
+
+  @Override
+  public long version() {
+    return realms.values().stream().mapToLong(RealmErasures::version).reduce(0, (a, b) -> a ^ b);
+  }
+
+  @Override
+  public void purgeWith(Purger purger) {
+    purgers.add(purger);
+  }
+
+  @Override
+  public void warnOf(Remains copies) {
+    remains.add(copies);
+  }
+
+  /** Names the copies of a realm's events that features cannot erase. */
+  List<String> remainsIn(Uri realm) {
+    return remains.stream().flatMap(copies -> copies.in(realm).stream()).toList();
   }
 
   /** Starts to erase, once the node's histories are open. */
@@ -145,6 +176,9 @@ public final class Eraser implements AutoCloseable {
     long erased = events.purgeLogs(realm);
     if (!pending.isEmpty()) {
       erased += events.purgeOthers(realm, erasures);
+      for (Purger purger : purgers) {
+        erased += purger.purge();
+      }
       done.put(realm, version);
       remember(pending, erased);
     }

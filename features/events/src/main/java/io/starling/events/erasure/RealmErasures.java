@@ -55,8 +55,12 @@ public final class RealmErasures {
    */
   public boolean covers(long publication, long unixMillis, Supplier<Uri> topic) {
     return publications.contains(publication)
-        || (unixMillis <= latestMillis
-            && unixMillis <= topics.getOrDefault(topic.get(), Long.MIN_VALUE));
+        || (unixMillis <= latestMillis && unixMillis <= cutoffOf(topic.get()));
+  }
+
+  /** Returns the time up to which a topic is erased. */
+  long cutoffOf(Uri topic) {
+    return topics.getOrDefault(topic, Long.MIN_VALUE);
   }
 
   /** Identifies the set of erasures, whatever the order in which they arrived. */

@@ -16,6 +16,7 @@ import io.starling.kit.Periodic;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.history.Erasures;
 import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
@@ -97,6 +98,9 @@ public final class KafkaFeature implements Feature {
                         settings.clients().keySet(),
                         open));
     this.bridge = spools.bridge();
+    Erasures.of(node.features())
+        .warnOf(
+            _ -> spools.hasEvents() ? List.of("any copies that wait in a Kafka spool") : List.of());
     Request all = new Request(null, node.realms().masterRealm(), false, false);
     this.statusReport = node.reports().add("kafka.status", _ -> bridge.rules().status(all));
     this.spareReaders =

@@ -152,6 +152,11 @@ final class SpoolData implements StoredData {
     }
   }
 
+  /** Returns whether events wait in the spool of any member. */
+  boolean hasEvents() {
+    return spooled() > 0 || noted.values().stream().anyMatch(events -> events > 0);
+  }
+
   private long spooled() {
     return orphaned + bridge.unsent().map(Unsent::spooled).orElse(0L);
   }

@@ -4,12 +4,15 @@ import io.starling.kit.ClusterNodes;
 import io.starling.kit.Messaging;
 import io.starling.kit.RealmStore;
 import io.starling.kit.data.ClusterContact;
+import io.starling.kit.history.Erasures;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.mqtt.persistent.replica.Placement;
+import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.DelayedWill;
 import io.starling.mqtt.persistent.state.Owner;
+import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.session.SessionCounterpart;
 import io.starling.mqtt.session.StoreChannel;
 import io.starling.router.Router;
@@ -61,6 +64,7 @@ final class NodeHost implements Host {
   private final RealmStore realms;
   private final JournalKeys journalKeys;
   private final Messaging messaging;
+  private final Erasures erasures;
   private final Executor storeThread;
   private final Path folder;
   private final NodeMemory.Pool pool;
@@ -79,12 +83,14 @@ final class NodeHost implements Host {
       RealmStore realms,
       JournalKeys journalKeys,
       Messaging messaging,
+      Erasures erasures,
       Path folder,
       Executor storeThread) {
     this.cluster = cluster;
     this.realms = realms;
     this.journalKeys = journalKeys;
     this.messaging = messaging;
+    this.erasures = erasures;
     this.origin = Placement.newOrigin(cluster.nodeName(), new SecureRandom());
     this.losses = new QueueLosses(realms);
     this.storeThread = storeThread;
@@ -191,6 +197,15 @@ final class NodeHost implements Host {
     AtomicBoolean isOverdue = new AtomicBoolean();
     channel().whenOverdue(node, Duration.ofMillis(replyMillis), () -> isOverdue.set(true));
     return isOverdue::get;
+  }
+
+  @Override
+  public boolean isErased(StoredMessage message, Content content) {
+    return erasures.covers(
+        Uri.of(message.realm()),
+        content.provenance().publication(),
+        message.millis(),
+        content.message().topic()::uri);
   }
 
   @Override

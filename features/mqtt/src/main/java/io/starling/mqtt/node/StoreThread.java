@@ -7,6 +7,7 @@ import io.starling.kit.Messaging;
 import io.starling.kit.NodeEndpoints;
 import io.starling.kit.RealmStore;
 import io.starling.kit.assignment.LiveNodes;
+import io.starling.kit.history.Erasures;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.SessionSettings;
 import io.starling.mqtt.persistent.SessionStore;
@@ -66,7 +67,8 @@ public final class StoreThread implements StoreExecutor {
       RealmStore realms,
       DataFolders folders,
       Messaging messaging,
-      NodeEndpoints endpoints) {
+      NodeEndpoints endpoints,
+      Erasures erasures) {
     return folders
         .keep(
             NodeHost.FOLDER,
@@ -79,6 +81,7 @@ public final class StoreThread implements StoreExecutor {
                         folders.journalKeys(),
                         messaging,
                         endpoints,
+                        erasures,
                         folder),
                     realms.masterRealm(),
                     cluster.nodeName()))
@@ -92,13 +95,20 @@ public final class StoreThread implements StoreExecutor {
       JournalKeys journalKeys,
       Messaging messaging,
       NodeEndpoints endpoints,
+      Erasures erasures,
       Path folder) {
     this.settings = settings;
     this.cluster = cluster;
     this.endpoints = endpoints;
     this.host =
         new NodeHost(
-            cluster, realms, journalKeys, messaging, folder, task -> execute(_ -> task.run()));
+            cluster,
+            realms,
+            journalKeys,
+            messaging,
+            erasures,
+            folder,
+            task -> execute(_ -> task.run()));
     this.store = new SessionStore(settings, host, JOURNAL_SLACK_BYTES);
   }
 

@@ -367,8 +367,8 @@ final class Distributor {
       Group group, GroupLease lease, GroupMember member, DeliveryMemory.Lease bytes) {
     Content content = lease.message.content();
     long age = Expiry.ageMillis(host, lease.message);
-    if (content == null) {
-      finish(lease, returned); // Its loss is already counted.
+    if (content == null || host.isErased(lease.message, content)) {
+      finish(lease, returned); // Any loss is already counted.
       return false;
     }
     if (Expiry.hasPassed(content.message(), age)) {

@@ -227,7 +227,7 @@ final class Exchange {
   private void repeat(Sent sent) {
     sent.isRepeated = true;
     Content content = sent.message.content();
-    if (content == null || dropIfInherited(sent.message)) {
+    if (content == null || host.isErased(sent.message, content) || dropIfInherited(sent.message)) {
       skip(sent.packetId);
       return;
     }
@@ -397,8 +397,8 @@ final class Exchange {
 
   /** Returns null if the message is not to be delivered. */
   private @Nullable Delivery deliveryOf(StoredMessage message, @Nullable Content content) {
-    if (content == null || dropIfInherited(message)) {
-      return null; // Its loss is already counted.
+    if (content == null || host.isErased(message, content) || dropIfInherited(message)) {
+      return null; // Any loss is already counted.
     }
     if (Expiry.hasPassed(content.message(), ageOf(message))) {
       lost(Loss.MESSAGE_EXPIRED);

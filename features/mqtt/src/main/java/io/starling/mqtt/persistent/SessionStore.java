@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -266,6 +267,11 @@ public final class SessionStore implements Closeable {
   /** Copies the messages of missing holders now, without waiting for them to restart. */
   public void repair() {
     replica.copySoon();
+  }
+
+  /** Removes erased messages from the disk. {@code then} takes the number of queued ones. */
+  public void purge(LongConsumer then) {
+    replica.purge(then);
   }
 
   /** Returns the commands for deleted users. */

@@ -11,6 +11,7 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.history.BacklogLosses;
+import io.starling.kit.history.Erasures;
 import io.starling.kit.history.Pending;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -47,6 +48,18 @@ public final class BrokerRuleFeature<R extends BrokerRule> implements Feature {
             node.messaging(),
             node.features());
     this.status = BrokerRuleStatus.open(rules, node.reports(), realms.losses());
+    Erasures.of(node.features()).warnOf(this::deadLettersIn);
+  }
+
+  /** These dead letters do not name their events, so an erasure cannot find them. */
+  private List<String> deadLettersIn(Uri realm) {
+    return rules.documents().in(realm).stream()
+        .flatMap(
+            rule ->
+                rule.content().deadLetterTopics().stream()
+                    .map(topic -> Erasures.deadLetters(kind + " " + rule.id(), topic.text())))
+        .distinct()
+        .toList();
   }
 
   @Override

@@ -138,7 +138,8 @@ final class Attempts {
 
   private void start(Delivery delivery) {
     Failure defect = delivery.defect();
-    if (host.skips(delivery.event().event())) { // The role may have changed since reading.
+    // The role may have changed since reading.
+    if (isErased(delivery) || host.skips(delivery.event().event())) {
       finish(delivery);
     } else if (defect == null) {
       Call call = new Call(delivery);
@@ -207,6 +208,10 @@ final class Attempts {
       case Failure failure when failure.error().equals(Verdict.PAUSE) -> pause(delivery, failure);
       case Failure failure -> failed(delivery, failure);
     }
+  }
+
+  private boolean isErased(Delivery delivery) {
+    return surroundings.isErased(definition.realm(), delivery.event());
   }
 
   private void finish(Delivery delivery) {
@@ -289,7 +294,9 @@ final class Attempts {
   /** A topic without a durable history would acknowledge the dead letter and not store it. */
   private void giveUp(Delivery delivery, Failure failure, Ruling ruling) {
     Uri topic = Objects.requireNonNull(definition.document().deadLetter());
-    if (surroundings.isDurable(definition.realm(), topic)) {
+    if (isErased(delivery)) {
+      finish(delivery);
+    } else if (surroundings.isDurable(definition.realm(), topic)) {
       handler.giveUp(
           delivery, failure, error -> change(() -> published(delivery, failure, ruling, error)));
     } else {

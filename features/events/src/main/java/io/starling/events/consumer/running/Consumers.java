@@ -16,11 +16,13 @@ import io.starling.kit.ClusterNodes;
 import io.starling.kit.DataFolders;
 import io.starling.kit.RealmStore;
 import io.starling.kit.history.Clearings;
+import io.starling.kit.history.Erasures;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.MemoryAccount;
@@ -77,6 +79,7 @@ public final class Consumers implements Surroundings {
   private volatile int clusterSize;
   private volatile @Nullable Router router;
   private volatile @Nullable Source source;
+  private volatile Erasures erasures = Erasures.NONE;
 
   /** Follows the consumers in a node's store. */
   public Consumers(
@@ -281,10 +284,16 @@ public final class Consumers implements Surroundings {
   }
 
   /** Begins to drive consumers. */
-  public void start(Router made, Source events) {
+  public void start(Router made, Source events, Erasures erased) {
+    erasures = erased;
     source = events;
     router = made;
     scheduler.start();
+  }
+
+  @Override
+  public boolean isErased(Uri realm, PlacedEvent event) {
+    return erasures.covers(realm, event.event().id(), event.unixMillis(), event.event()::topic);
   }
 
   /** Returns those that may be behind: who looks every second need not look at the rest. */

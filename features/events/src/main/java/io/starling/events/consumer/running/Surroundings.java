@@ -9,6 +9,7 @@ import io.starling.router.Router;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
 import io.starling.router.port.MemoryAccount;
 import io.starling.wamp.uri.MatchPolicy;
@@ -53,6 +54,9 @@ public interface Surroundings {
 
   /** Returns whether a durable history stores the events of a topic. */
   boolean isDurable(Uri realm, Uri topic);
+
+  /** Returns whether an operator has erased an event since it was read. */
+  boolean isErased(Uri realm, PlacedEvent event);
 
   /** Counts lost events. */
   void lost(Subject consumer, LossCause cause, long events);

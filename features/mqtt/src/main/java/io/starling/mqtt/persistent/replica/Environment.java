@@ -1,5 +1,7 @@
 package io.starling.mqtt.persistent.replica;
 
+import io.starling.mqtt.persistent.state.Content;
+import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.store.log.Journal;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
@@ -53,6 +55,11 @@ public interface Environment {
 
   /** Returns whether the journal exists. */
   boolean hasJournal();
+
+  /** Returns whether an operator has erased the publication of a message. */
+  default boolean isErased(StoredMessage message, Content content) {
+    return false;
+  }
 
   /** Opens the journal, or creates it. */
   Journal openJournal() throws IOException;

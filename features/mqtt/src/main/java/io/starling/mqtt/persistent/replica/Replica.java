@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -290,6 +291,11 @@ public final class Replica implements Closeable {
   /** Requests a checkpoint, which removes all obsolete data from the journal. */
   public void checkpointSoon() {
     log.checkpointSoon();
+  }
+
+  /** See {@link SessionLog#purge}. */
+  public void purge(LongConsumer then) {
+    log.purge(then);
   }
 
   /** Starts a turn. */

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,11 @@ final class SessionLog {
   private final long slackBytes;
   private final List<Batch> unwritten = new ArrayList<>();
   private final Queue<StoredMessage> cached = new ArrayDeque<>();
+
+  /** Wait for the end of a requested checkpoint. */
+  private final List<Runnable> purges = new ArrayList<>();
+
+  private long blanked;
   private long cachedBytes;
   private @Nullable Journal journal;
   private @Nullable JournalReader reader;
@@ -106,6 +112,7 @@ final class SessionLog {
   /** Writes the queued batches with one sync. After an exception, they are still queued. */
   void sync() throws IOException {
     if (!unwritten.isEmpty()) {
+      unwritten.forEach(batch -> batch.messages().forEach(this::blankIfErased));
       append(journal(), unwritten, EntryKind.BATCH, environment.latestMillis());
       unwritten.forEach(batch -> batch.messages().forEach(this::keepInCache));
       unwritten.clear();
@@ -165,6 +172,7 @@ final class SessionLog {
     checkpoint = null; // If a write fails, the next checkpoint starts from the beginning.
     Batch page = running.next(loader);
     if (page != null) {
+      page.messages().forEach(this::blankIfErased);
       append(open, List.of(page), EntryKind.PAGE, environment.latestMillis());
     }
     if (!running.isFinished()) {
@@ -179,12 +187,41 @@ final class SessionLog {
     closeReader();
     open.trimTo(checkpointStart);
     trimmedTo = checkpointStart;
+    if (trimmedTo > obsoleteThrough) {
+      purges.forEach(Runnable::run);
+      purges.clear();
+    }
     return false;
   }
 
   /** Makes {@link #compact} write a checkpoint that starts after all entries so far. */
   void checkpointSoon() {
     obsoleteThrough = journal == null ? -1 : journal.last();
+  }
+
+  /**
+   * Removes the contents of erased messages from the journal, including those that were delivered.
+   *
+   * @param then takes the number of queued messages that were erased, at the end of a checkpoint
+   */
+  void purge(LongConsumer then) {
+    long before = blanked;
+    cached.forEach(this::blankIfErased);
+    if (journal == null) {
+      then.accept(blanked - before);
+    } else {
+      checkpointSoon();
+      purges.add(() -> then.accept(blanked - before));
+    }
+  }
+
+  /** The message keeps its place in its queues, so that their positions stay valid. */
+  private void blankIfErased(StoredMessage message) {
+    Content content = message.content();
+    if (content != null && !content.isBlank() && environment.isErased(message, content)) {
+      message.setContent(content.erased());
+      blanked += message.isQueued() ? 1 : 0;
+    }
   }
 
   // Reading.

@@ -1,6 +1,8 @@
 package io.starling.mqtt.persistent.state;
 
+import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.packet.MqttMessage;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,25 @@ public record Content(
   /** Returns what the message counts against limits, in bytes. */
   public int size() {
     return message.memory() + provenance.memory();
+  }
+
+  /**
+   * Returns a copy without the payload and the properties. It expires at once, so a node that does
+   * not know of the erasure drops it too.
+   */
+  public Content erased() {
+    MessageProperties expired =
+        new MessageProperties(MessageProperties.ABSENT, 0, null, null, null, List.of());
+    MqttMessage empty =
+        new MqttMessage(message.topic(), message.qos(), message.retain(), expired, new byte[0]);
+    return new Content(empty, subscriptionIds, publisher, receipt, provenance);
+  }
+
+  /** Returns whether {@link #erased} has left nothing to remove. */
+  public boolean isBlank() {
+    return message.payload().length == 0
+        && message.encodedProperties().length == 0
+        && message.properties().expirySeconds() == 0;
   }
 
   /** Returns a copy with another provenance. */
