@@ -61,7 +61,6 @@ public final class KnownErrors {
                   attempts_exhausted
                   audit_failed
                   backup_failed
-                  clocks_differ
                   history_unreadable
                   bad_gateway
                   bad_password

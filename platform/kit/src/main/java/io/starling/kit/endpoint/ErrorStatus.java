@@ -60,7 +60,6 @@ public final class ErrorStatus {
     put(502, 502, "starling.error.bad_gateway");
     put(502, "starling.error.attempts_exhausted");
     put(503, "starling.error.audit_failed", "starling.error.storage_failed");
-    put(503, "starling.error.clocks_differ");
     put(503, 502, "wamp.error.canceled");
     put(503, 503, "wamp.error.no_available_callee", "wamp.error.unavailable");
     put(504, 504, "bondy.error.timeout", "wamp.error.timeout");
