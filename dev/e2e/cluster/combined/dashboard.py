@@ -26,6 +26,7 @@ class Dashboard:
         self._publishers = Visit(Realm.NOISY, near.name, MQTT_CLIENT)
         self._seen = Panel(Visit(Realm.NOISY, far.name, MQTT_CLIENT))
         self._steps: list[asyncio.Task[None]] = []
+        self._moved = time.monotonic()
         self._panel: MqttClient
         self._controller: MqttClient
         self._sensor: MqttClient
@@ -84,6 +85,8 @@ class Dashboard:
                             self._seen.shows_new_value = message.payload == 'new'
                         case 'status':
                             self._seen.shown_online.append(message.payload == 'online')
+                            if message.payload == 'offline':
+                                self._seen.will_seconds = time.monotonic() - self._moved
         self._seen.visit.ended = time.monotonic()
 
     async def _command(self) -> None:
@@ -103,6 +106,7 @@ class Dashboard:
 
     async def _move_device(self) -> None:
         """The new connection replaces the old one, whose will is then due."""
+        self._moved = time.monotonic()
         old, self._device = self._device, await connect(self._far, Port.NOISY_MQTT, f'{self._name}-device')
         self._device.send(MQTT.publish(0, Message(f'{self._name}/live/status', 'online')))
         old.close()

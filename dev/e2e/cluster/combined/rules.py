@@ -15,6 +15,8 @@ from e2e.cluster.combined.ledger import MQTT_CLIENT, NEVER, Action, Cause, Ledge
 
 LONE_STOP_SECONDS_MAX = 15
 CROWD_SHARE_MIN = 0.9
+WILL_WAIT_SECONDS = 2
+"""How long a connection's messages wait for the will of its predecessor."""
 
 Rule = Callable[[Ledger], Iterator[Breach]]
 RULES: dict[str, Rule] = {}
@@ -94,7 +96,7 @@ def mqtt_keeps_its_order(ledger: Ledger) -> Iterator[Breach]:
         change = panel.change if panel.is_outdated and panel.visit.ended == NEVER else None
         if change and not causes.is_affected(ledger, FAILURES, change.visit.nodes | panel.visit.nodes, change.sent, change.answered):
             yield Breach('a new persistent subscription kept an outdated retained value', change.sent)
-        if (True, False) in itertools.pairwise(panel.shown_online):
+        if (True, False) in itertools.pairwise(panel.shown_online) and panel.will_seconds < WILL_WAIT_SECONDS:
             yield Breach("a will arrived after a message from its client's next connection")
 
 
