@@ -80,7 +80,7 @@ final class Failure extends RuntimeException {
           new Failure(
                   WampUris.UNAVAILABLE,
                   "cannot get an OAuth2 token: " + message,
-                  "cannot get an OAuth2 token; the connector's status shows why",
+                  "cannot get an OAuth2 token: " + none.callerText(),
                   Dispatched.NO)
               .with("retry_after_ms", none.retryAfter().toMillis());
       case Unreachable _ ->

@@ -1,8 +1,10 @@
 package io.starling.connectors.oauth;
 
+import io.starling.kit.http.CallerText;
 import io.starling.kit.http.TokenSource.Token;
 import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.text.FailureText;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +33,7 @@ public final class AccessTokens {
   private @Nullable Token token;
   private long requestedAt;
   private String failure = "";
+  private String callerText = "";
   private long nextRequestAt;
   private long nextRejectionAt;
 
@@ -74,12 +77,15 @@ public final class AccessTokens {
             : thrown;
     long asked = cause instanceof NoToken refusal ? refusal.retryAfter().toNanos() : 0;
     failure = FailureText.of(cause);
+    boolean isOfNetwork = cause instanceof IOException || cause.getCause() instanceof IOException;
+    callerText = isOfNetwork ? CallerText.of(cause) : failure;
     nextRequestAt = nanoTime.getAsLong() + Math.max(asked, retries.next().toNanos());
     return null;
   }
 
   private synchronized Token refuse() {
-    throw new NoToken(failure, Duration.ofNanos(Math.max(0, nextRequestAt - nanoTime.getAsLong())));
+    throw new NoToken(
+        failure, callerText, Duration.ofNanos(Math.max(0, nextRequestAt - nanoTime.getAsLong())));
   }
 
   /**
