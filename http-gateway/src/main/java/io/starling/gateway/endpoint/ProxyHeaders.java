@@ -75,15 +75,11 @@ public final class ProxyHeaders {
           "content-type");
 
   private static final List<String> OF_RESPONSE_BODY =
-      List.of(
-          "accept-encoding",
-          "accept-language",
-          "if-match",
-          "if-modified-since",
-          "if-none-match",
-          "if-range",
-          "if-unmodified-since",
-          "range");
+      List.of("accept-encoding", "accept-language", "if-modified-since", "if-range", "range");
+
+  /** Without these, a write could overwrite a change that its client has not seen. */
+  private static final List<String> PRECONDITIONS =
+      List.of("if-match", "if-none-match", "if-unmodified-since");
 
   private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9-]");
 
@@ -104,18 +100,23 @@ public final class ProxyHeaders {
     }
     return forward.headers() == null || choosesAll(forward.headers())
         ? headers
-        : kept(headers, forward, operation);
+        : kept(headers, forward, operation, isRead);
   }
 
   /** Any header can be a credential, so an action with its own headers keeps only known ones. */
-  private static HttpHeaders kept(HttpHeaders all, Action.Forward forward, Operation operation) {
+  private static HttpHeaders kept(
+      HttpHeaders all, Action.Forward forward, Operation operation, boolean isRead) {
     List<String> names = new ArrayList<>(OF_PROXY);
     names.addAll(forward.passed());
     if (Forwarding.passesBody(forward)) {
       names.addAll(OF_REQUEST_BODY);
     }
-    if (Forwarding.isUntouched(operation.onResult().body())) {
+    boolean passesResponse = Forwarding.isUntouched(operation.onResult().body());
+    if (passesResponse) {
       names.addAll(OF_RESPONSE_BODY);
+    }
+    if (passesResponse || !isRead) {
+      names.addAll(PRECONDITIONS);
     }
     if (!Forwarding.readsBody(operation.onResult()) && !Forwarding.readsBody(operation.onError())) {
       names.add("accept");

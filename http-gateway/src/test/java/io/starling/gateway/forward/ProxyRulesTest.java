@@ -73,9 +73,10 @@ class ProxyRulesTest {
           action: {type: forward, host: "URL", headers: {x-user: ann}}
           response: {on_error: {body: "{{action.error.body.why}}"}}
       /constant:
-        get:
+        get: &constant
           action: {type: forward, host: "URL", headers: {x-user: ann}}
           response: {on_result: {body: done}}
+        put: *constant
       /underscored:
         get:
           action: {type: forward, host: "URL", headers: "{{request.headers |> put(x_user, ann)}}"}
@@ -264,9 +265,15 @@ class ProxyRulesTest {
     assertThat(headers.containsKey("accept")).isEqualTo(keepsAccept);
   }
 
-  @Test
-  void aWriteKeepsItsPrecondition() throws IOException {
-    assertThat(received("PUT /t/status", "If-Match: \"a\"")).containsKey("if-match");
+  @ParameterizedTest
+  @ValueSource(strings = {"/t/status", "/t/constant"})
+  void aWriteKeepsItsPreconditions(String path) throws IOException {
+    String[] conditions = {
+      "If-Match: \"a\"", "If-None-Match: *", "If-Unmodified-Since: Thu, 01 Jan 2026 00:00:00 GMT"
+    };
+
+    assertThat(received("PUT " + path, conditions))
+        .containsKeys("if-match", "if-none-match", "if-unmodified-since");
   }
 
   @ParameterizedTest
