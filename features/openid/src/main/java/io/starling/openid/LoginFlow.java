@@ -32,16 +32,15 @@ import java.util.Optional;
  */
 record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secret) {
 
+  /** The query parameter with which a gateway page asks for a login. */
+  static final String FOR_PAGE = "for_page";
+
   private static final String SET_COOKIE = "Set-Cookie";
 
-  /** Sends the browser to the provider. */
+  /** Sends the browser to the provider, unless its page has just refused a new login. */
   Answer begin(BrowserRequest request) throws IOException {
-    return begin(request, false);
-  }
-
-  /** Like {@link #begin}, unless the page has just refused the login that it asked for. */
-  Answer beginForPage(BrowserRequest request) throws IOException {
-    if (ReturnMark.isIn(request.cookies(), request.returnUrl().toString())) {
+    boolean isForPage = request.query().containsKey(FOR_PAGE);
+    if (isForPage && ReturnMark.isIn(request.cookies(), request.returnUrl().toString())) {
       return new ApiError(
               401,
               "login_not_accepted",
@@ -50,10 +49,6 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
           .answer()
           .with(SET_COOKIE, ReturnMark.deleteFrom(request.cookies()));
     }
-    return begin(request, true);
-  }
-
-  private Answer begin(BrowserRequest request, boolean isForPage) throws IOException {
     if (request.isFromScript()) {
       throw new ApiError(
           401, "authentication_required", "open this address in the browser, not from a script");

@@ -45,7 +45,6 @@ record LoginRoutes(
   static final String ROOT = "/openid/";
 
   private static final Logger LOG = LoggerFactory.getLogger(LoginRoutes.class);
-  private static final String PAGE_LOGIN = "page-login";
   private static final int LOGOUT_BODY_MAX = 2 * TokenVerifier.LENGTH_MAX;
   private static final Set<String> GET = Set.of("GET");
   private static final Set<String> POST = Set.of("POST");
@@ -72,7 +71,6 @@ record LoginRoutes(
     }
     return switch (path.substring(step + 1)) {
       case "login" -> handler(provider, GET, request -> enqueue(request, flow::begin));
-      case PAGE_LOGIN -> handler(provider, GET, request -> enqueue(request, flow::beginForPage));
       case "callback" -> handler(provider, GET, request -> enqueue(request, flow::complete));
       case "logout" -> handler(provider, GET_OR_POST, this::logOut);
       case "backchannel-logout" -> handler(provider, POST, this::logOutByProvider);
@@ -90,7 +88,7 @@ record LoginRoutes(
     URI returnUrl = provider == null ? null : provider.settings().returnUrl(page);
     return provider == null || returnUrl == null
         ? null
-        : publicUrl(provider, PAGE_LOGIN, returnUrl);
+        : URI.create(publicUrl(provider, "login", returnUrl) + "&" + LoginFlow.FOR_PAGE + "=true");
   }
 
   /** Returns the public address of a step, with any prefix that a proxy adds to the callback. */

@@ -151,7 +151,9 @@ class PageLoginTest {
     HttpResponse<String> page = browser.send("GET", "/app/home?a=1&b=%26", LINK);
     HttpResponse<String> callback = logIn(browser, page);
 
-    assertThat(Browser.location(page)).startsWith("https://api.example.com" + Site.PATH);
+    assertThat(Browser.location(page))
+        .as("a step that every node of a rolling upgrade serves")
+        .startsWith("https://api.example.com" + Site.PATH + "login?");
     assertThat(Browser.location(callback)).isEqualTo(application + "home?a=1&b=%26");
     assertThat(follow(browser, callback).statusCode()).isEqualTo(200);
   }
