@@ -66,7 +66,9 @@ class PageLoginTest {
         UnrulyService.scripted(
             line -> {
               for (Asked asked = line.next(); asked != null; asked = line.next()) {
-                line.send("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+                line.send(
+                    "HTTP/1.1 200 OK\r\nLocation: http://%s%slogout\r\nContent-Length: 0\r\n\r\n"
+                        .formatted(asked.header("host"), Site.PATH));
               }
             });
     application = "http://" + site.address() + "/app/";
@@ -99,6 +101,12 @@ class PageLoginTest {
     for (String path : List.of("home", "same", "head", "static", "any")) {
       assertThat(browser.send("GET", "/app/" + path, LINK).statusCode()).as(path).isEqualTo(200);
     }
+  }
+
+  @Test
+  void aServiceCanRedirectToTheLogout() {
+    assertThat(site.loggedIn().send("GET", "/app/home", LINK).headers().firstValue("location"))
+        .hasValue(Site.PATH + "logout");
   }
 
   @Test

@@ -64,8 +64,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,18 +80,13 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // Each step tells of its failure itself.
 final class ApiRequest {
 
-  /**
-   * What requests are served with.
-   *
-   * @param serves whether an API of a realm serves a target
-   */
+  /** What requests are served with. */
   record Services(
       Door door,
       TokenIssuer tokens,
       Function<Uri, Upstreams> upstreams,
       Function<Uri, NamedSecrets> secrets,
-      Losses losses,
-      BiPredicate<Uri, Target> serves) {}
+      Losses losses) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(ApiRequest.class);
 
@@ -103,6 +98,7 @@ final class ApiRequest {
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
   private final Services services;
+  private final Predicate<Target> canRedirectTo;
   private final Responder responder;
   private final Endpoint endpoint;
   private final PathPattern pattern;
@@ -138,7 +134,9 @@ final class ApiRequest {
       Responder responder,
       PathTable.Place place,
       Operation operation,
-      Map<String, @Nullable Object> request) {
+      Map<String, @Nullable Object> request,
+      Predicate<Target> canRedirectTo) {
+    this.canRedirectTo = canRedirectTo;
     this.services = services;
     this.endpoint = place.endpoint();
     this.pattern = place.pattern();
@@ -540,8 +538,7 @@ final class ApiRequest {
   }
 
   private boolean isServed(String otherPath) {
-    Target target = Target.of(responder.exchange().scheme(), headers, otherPath);
-    return services.serves().test(endpoint.realm(), target);
+    return canRedirectTo.test(Target.of(responder.exchange().scheme(), headers, otherPath));
   }
 
   private void forwarded(Responder relay, Upstreams.Response response) {

@@ -134,8 +134,7 @@ public final class HttpGateway implements AutoCloseable {
             surroundings.tokens(),
             this::upstreamsOf,
             surroundings.secrets(),
-            surroundings.losses(),
-            this::serves);
+            surroundings.losses());
     this.specifications =
         new Specifications(
             surroundings.documents(),
@@ -178,12 +177,6 @@ public final class HttpGateway implements AutoCloseable {
     return alike.size() == 1 ? alike.getFirst() : null;
   }
 
-  private boolean serves(Uri realm, Target target) {
-    PathTable.Match match =
-        specifications.table().find(target.host(), target.scheme(), target.segments());
-    return match != null && match.place().endpoint().realm().equals(realm);
-  }
-
   private Upstreams upstreamsOf(Uri realm) {
     return upstreamsByRealm.computeIfAbsent(realm, _ -> upstreams.withOwnConnections());
   }
@@ -206,16 +199,18 @@ public final class HttpGateway implements AutoCloseable {
    * @param rootFiles are served at the paths that no API has
    */
   public HttpRoutes addTo(HttpRoutes routes, @Nullable FileDirectory rootFiles) {
-    return routes.withOthers(exchange -> handle(routes, rootFiles, exchange), bodySize);
+    ServedPaths paths = new ServedPaths(routes, specifications, rootFiles);
+    return routes.withOthers(exchange -> handle(paths, exchange), bodySize);
   }
 
-  private void handle(HttpRoutes routes, @Nullable FileDirectory rootFiles, HttpExchange exchange) {
+  private void handle(ServedPaths paths, HttpExchange exchange) {
+    HttpRoutes routes = paths.routes();
+    FileDirectory rootFiles = paths.rootFiles();
     AccessEntry access = new AccessEntry(exchange);
     Responder responder = new Responder(exchange, access, Bodies.JSON, _ -> {}, CorsPolicy.OPEN);
     try {
       Target target = Target.of(exchange);
-      PathTable.Match match =
-          specifications.table().find(target.host(), target.scheme(), target.segments());
+      PathTable.Match match = paths.apiAt(target);
       boolean isRead =
           exchange.method().equals(HttpMethod.GET) || exchange.method().equals(HttpMethod.HEAD);
       if (match == null && rootFiles != null && isRead) {
@@ -237,7 +232,7 @@ public final class HttpGateway implements AutoCloseable {
       if (match != null && actionOfGet(match) instanceof Action.Alias(String path)) {
         serveAlias(routes.dynamicAt(path), exchange);
       } else if (match != null) {
-        serve(exchange, access, target, match);
+        serve(paths, exchange, access, target, match);
       } else if (Cors.isPreflight(exchange)) {
         responder.allow(METHODS, null, Context.of(Map.of()));
       } else {
@@ -265,7 +260,11 @@ public final class HttpGateway implements AutoCloseable {
   }
 
   private void serve(
-      HttpExchange exchange, AccessEntry access, Target target, PathTable.Match match) {
+      ServedPaths paths,
+      HttpExchange exchange,
+      AccessEntry access,
+      Target target,
+      PathTable.Match match) {
     Endpoint endpoint = match.place().endpoint();
     long begun = System.nanoTime();
     Span span = trace(exchange, target, endpoint);
@@ -279,7 +278,7 @@ public final class HttpGateway implements AutoCloseable {
         endpoint.security() instanceof Security.Oidc ? CorsPolicy.WITH_COOKIE : CorsPolicy.OPEN;
     Responder plain = new Responder(exchange, access, Bodies.JSON, counter, cors);
     try {
-      serve(exchange, plain, target, match, ServicePreflight.orElse(endpoint, exchange));
+      serve(paths, plain, target, match, ServicePreflight.orElse(endpoint, exchange));
     } catch (ApiError refusal) {
       plain.refuse(refusal);
     } catch (ExpressionException lacking) {
@@ -308,11 +307,8 @@ public final class HttpGateway implements AutoCloseable {
   }
 
   private void serve(
-      HttpExchange exchange,
-      Responder plain,
-      Target target,
-      PathTable.Match match,
-      Endpoint endpoint) {
+      ServedPaths paths, Responder plain, Target target, PathTable.Match match, Endpoint endpoint) {
+    HttpExchange exchange = plain.exchange();
     Map<String, @Nullable Object> request =
         RequestFacts.request(RequestFacts.Sender.of(plain.id(), exchange), target, match);
     String method = exchange.method().name();
@@ -353,7 +349,8 @@ public final class HttpGateway implements AutoCloseable {
             responder,
             new PathTable.Place(match.place().pattern(), endpoint),
             operation,
-            request);
+            request,
+            to -> paths.canRedirect(endpoint.realm(), target, to));
     boolean needsNobody =
         endpoint.security() instanceof Security.Open
             && ((isForwarded && !limitsAnonymous(endpoint.realm()))

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param scheme that the client has used, which a service may put before its own address
  * @param path that the client has sent
  * @param target that the service has got, without its base path
- * @param isServed whether an API of the realm serves a path on the client's host
+ * @param isServed whether the gateway serves a path to this realm's clients
  */
 public record Relocation(
     Upstream upstream, String scheme, String path, String target, Predicate<String> isServed) {

@@ -22,8 +22,14 @@ final class ProxiedService implements AutoCloseable {
    * @param paths of an API with the base path {@code /t}; {@code URL} stands for the service's
    */
   ProxiedService(String paths) throws IOException {
+    this(paths, "[]");
+  }
+
+  /** The same, with a value for {@code gateway.files}. */
+  ProxiedService(String paths, String files) throws IOException {
     this(
         paths,
+        files,
         UnrulyService.scripted(
             line -> {
               for (Asked asked = line.next(); asked != null; asked = line.next()) {
@@ -35,10 +41,18 @@ final class ProxiedService implements AutoCloseable {
   }
 
   ProxiedService(String paths, UnrulyService service) {
+    this(paths, "[]", service);
+  }
+
+  private ProxiedService(String paths, String files, UnrulyService service) {
     this.service = service;
     node =
         GatewayNode.start(
-            "{realms: [{uri: shop}, {uri: other}], gateway: {forward: {allow: [127.0.0.0/8]}}}");
+            """
+            realms: [{uri: shop}, {uri: other}]
+            gateway: {forward: {allow: [127.0.0.0/8]}, files: %s}
+            """
+                .formatted(files));
     load("id: api\nrealm_uri: shop", paths);
   }
 

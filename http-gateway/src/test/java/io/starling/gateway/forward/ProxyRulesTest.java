@@ -6,6 +6,7 @@ import io.starling.security.model.Cidr;
 import io.starling.testing.FullTier;
 import io.starling.transport.ProxySettings;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -331,6 +333,26 @@ class ProxyRulesTest {
           .containsIgnoringCase("\r\nlocation: /\r\n");
       assertThat(root.send("GET /a", "X-Location: " + url + "//other.example"))
           .containsIgnoringCase("\r\nlocation: /.//other.example\r\n");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/web, /t/same/a, /web/done.html, /web/done.html",
+    "/web, /t/same/a, /website, URL/website",
+    "/, /t/same/a, /done.html?a=1, /done.html?a=1",
+    "/, /t/same/a, /, /",
+    "/, /t/report, /files/7.pdf, URL/files/7.pdf"
+  })
+  void aLocationLeadsToStaticFiles(
+      String filesPath, String path, String sent, String received, @TempDir Path directory)
+      throws IOException {
+    String files = "[{path: %s, directory: '%s'}]".formatted(filesPath, directory);
+    try (ProxiedService site = new ProxiedService(PATHS, files)) {
+      String url = site.service.url();
+
+      assertThat(site.send("GET " + path, "X-Location: " + url + sent))
+          .containsIgnoringCase("\r\nlocation: " + received.replace("URL", url) + "\r\n");
     }
   }
 

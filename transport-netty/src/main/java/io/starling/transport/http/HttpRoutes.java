@@ -170,6 +170,11 @@ public final class HttpRoutes {
     return null;
   }
 
+  /** Returns whether a path has a route of its own, and so is not left to {@link #withOthers}. */
+  public boolean hasRoute(String path) {
+    return dynamicAt(path) != null || handlers(path) != null;
+  }
+
   /** Has one handler answer in place of all routes, even unknown ones, unless a condition holds. */
   public void divertUnless(BooleanSupplier isServing, Handler handler) {
     diversion = new Diversion(isServing, handler);
