@@ -12,6 +12,8 @@ import io.starling.kit.document.DocumentKind.Scope;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status.State;
 import io.starling.security.token.SecretStore.Entry;
+import io.starling.settings.Key.Exposure;
+import io.starling.settings.Schema;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The rules of {@code docs/internals/feature-contract.md} that each kind of document follows. */
 enum DocumentRule {
@@ -203,7 +206,16 @@ enum DocumentRule {
   private static void hidesSecrets(Example example) {
     int accepted = 0;
     for (String url : List.of("://ann:%s@$1", "://$1/%s", "://$1?token=%s")) {
-      String text = URL.matcher(example.text()).replaceAll(url.formatted(PASSWORD));
+      String text =
+          example
+              .text()
+              .lines()
+              .map(
+                  line ->
+                      url.endsWith("/%s") && isPublic(example, line)
+                          ? line
+                          : URL.matcher(line).replaceAll(url.formatted(PASSWORD)))
+              .collect(Collectors.joining("\n", "", "\n"));
       Reply loaded = example.call("load", text);
       List<Reply> replies =
           List.of(
@@ -221,6 +233,12 @@ enum DocumentRule {
       example.close();
     }
     assertThat(accepted).as("loaded documents with a secret").isPositive();
+  }
+
+  /** Every browser sees the path of a public URL, such as a login's callback. */
+  private static boolean isPublic(Example example, String line) {
+    return Schema.of(example.kind().declaration()).written().stream()
+        .anyMatch(it -> it.key().exposure() == Exposure.PUBLIC && line.startsWith(it.name() + ":"));
   }
 
   private static void inheritsNothing(Example example) {
