@@ -4,6 +4,7 @@ import json
 from typing import Any
 
 import pika
+import pytest
 
 from e2e.rabbitmq.broker import DEADLINE, Broker, until
 from e2e.rabbitmq.shop import Shop, messages
@@ -130,3 +131,72 @@ def test_a_durable_topic_survives_an_outage_and_a_restart_of_its_rule_by_default
     after = channel()
     assert [messages(after, queue, 9) for queue in ('first', 'second')] == [list(range(10))] * 2
     after.connection.close()
+
+
+def depth(channel: Any, queue: str) -> int:
+    return int(channel.queue_declare(queue, passive=True).method.message_count)
+
+
+def test_a_wrong_field_in_a_rule_moves_every_message_to_the_dead_queue(shop: Shop, channel: Any) -> None:
+    channel.queue_declare('typo', durable=True)
+    orders = [{'order': number} for number in range(1000)]
+    send(channel, 'typo', *orders, {'order_id': 'right'})
+
+    load(shop, 'typo', **{'in': [{'queue': 'typo', 'topic': 'durable.typo', 'args': ['{{message.body.order_id}}']}]})
+
+    assert shop.stored('durable.typo', 'right') == ['right']
+    assert messages(channel, 'typo.dead', orders[-1]) == orders
+    shop.await_status('typo', lost_by_cause={'rejected': 1000}, last_error='typo.dead', problem=None)
+
+
+def test_an_entry_can_leave_its_messages_to_a_dead_letter_exchange(shop: Shop, channel: Any) -> None:
+    channel.queue_declare('parked', durable=True)
+    channel.queue_declare('policy', durable=True, arguments={'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'parked'})
+    send(channel, 'policy', 'unfit', {'id': 1})
+
+    load(shop, 'policy', **{'in': [{'queue': 'policy', 'topic': 'durable.policy', 'args': ['{{message.body.id}}'], 'on_failure': 'reject'}]})
+
+    assert shop.stored('durable.policy', 1) == [1]
+    assert messages(channel, 'parked', 'unfit') == ['unfit']
+    with pytest.raises(pika.exceptions.ChannelClosedByBroker, match='NOT_FOUND'):
+        depth(channel.connection.channel(), 'policy.dead')
+
+
+def test_an_oversized_message_is_rejected_and_not_copied_without_its_body(broker: Broker, channel: Any) -> None:
+    channel.queue_declare('large.parked', durable=True)
+    channel.queue_declare('oversized', durable=True, arguments={'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'large.parked'})
+    large = 'x' * 100_000
+    send(channel, 'oversized', {'id': 1}, 'unfit', large, {'id': 2})
+
+    with Shop(broker, limits__message_size='64KiB') as small:
+        load(small, 'oversized', **{'in': [{'queue': 'oversized', 'topic': 'durable.oversized', 'args': ['{{message.body.id}}']}]})
+        assert small.stored('durable.oversized', 2) == [1, 2]
+
+    assert messages(channel, 'large.parked', large) == [large]
+    assert depth(channel, 'oversized.dead') == 1
+
+
+@pytest.mark.parametrize(('queue', 'remedy', 'published'), [
+    ('corrected', {'args': ['{{message.body.order}}']}, [1, 2, 3]),
+    ('rejecting', {'on_failure': 'reject'}, [1, 3]),
+])
+def test_a_user_who_may_only_read_loses_nothing_until_the_rule_is_edited(
+        shop: Shop, broker: Broker, channel: Any, queue: str, remedy: dict[str, Any], published: list[int]) -> None:
+    channel.queue_declare(queue, durable=True, arguments={'x-queue-type': 'quorum', 'x-delivery-limit': 1})
+    channel.confirm_delivery()
+    send(channel, queue, {'id': 1, 'order': 1}, {'order': 2}, {'id': 3, 'order': 3})
+    entry = {'queue': queue, 'topic': f'durable.{queue}', 'args': ['{{message.body.id}}']}
+    broker.control('set_permissions', 'guest', '^$', '^$', '.*')
+    try:
+        load(shop, queue, **{'in': [entry]})
+        for _ in range(3):  # Each delivery would count against the queue's limit.
+            shop.await_status(queue, problem='set on_failure: reject')
+            pause(shop, queue)
+            shop.call('rabbitmq.resume', queue)
+        until(lambda: 'on_failure: reject' in str(shop.call('alarm.list')), 'the alarm names the setting')
+
+        load(shop, queue, **{'in': [{**entry, **remedy}]})
+
+        assert shop.stored(f'durable.{queue}', 3) == published
+    finally:
+        broker.control('set_permissions', 'guest', '.*', '.*', '.*')

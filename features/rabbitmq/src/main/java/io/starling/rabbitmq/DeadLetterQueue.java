@@ -1,5 +1,6 @@
 package io.starling.rabbitmq;
 
+import io.starling.kit.rule.RuleCounts;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class DeadLetterQueue {
 
   private static final long CONFIRM_SECONDS = 60;
+  private static final String REASON = "x-starling-reason";
 
   /** No queue has an empty name, so this message only tests the permission to publish. */
   private static final AmqpMessage PROBE = new AmqpMessage("", "", Map.of(), Map.of(), new byte[0]);
@@ -58,10 +60,12 @@ final class DeadLetterQueue {
     } catch (AmqpException e) {
       disconnect();
       throw new AmqpException(
-          "a message violates its contract, and cannot be moved to the queue "
+          "a message cannot be published. Correct the cause, or set on_failure: reject to leave it"
+              + " to the queue's dead-letter exchange. It cannot be moved to the queue "
               + name
               + ": "
-              + e.reason(),
+              + e.reason()
+              + (unconfirmed == null ? "" : ". The cause is: " + unconfirmed.headers().get(REASON)),
           false);
     }
   }
@@ -80,7 +84,7 @@ final class DeadLetterQueue {
     properties.put("delivery_mode", 2L);
     Map<String, @Nullable Object> headers = new LinkedHashMap<>(message.headers());
     headers.remove("CC"); // It would route the copy to further queues.
-    headers.put("x-starling-reason", reason);
+    headers.put(REASON, RuleCounts.shorten(reason));
     headers.put("x-starling-exchange", message.exchange());
     headers.put("x-starling-routing-key", message.routingKey());
     return new AmqpMessage("", name, properties, headers, message.body());

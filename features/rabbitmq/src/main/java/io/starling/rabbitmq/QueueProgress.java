@@ -20,9 +20,11 @@ final class QueueProgress {
   private final String checksumKey;
   private final String refusedKey;
   private final String invalidKey;
+  private final String unfitKey;
   private volatile StreamPosition position;
   private volatile @Nullable Uri refusedTopic;
   private volatile @Nullable Uri invalidTopic;
+  private volatile @Nullable String unfitFor;
 
   /** Continues from a checkpoint. A new entry starts now, in case its queue is a stream. */
   QueueProgress(String connection, String queue, Map<String, String> checkpoint) {
@@ -30,6 +32,7 @@ final class QueueProgress {
     this.checksumKey = "checksum in " + connection + " " + queue;
     this.refusedKey = "refused in " + connection + " " + queue;
     this.invalidKey = "invalid in " + connection + " " + queue;
+    this.unfitKey = "unfit in " + connection + " " + queue;
     String saved = checkpoint.get(positionKey);
     StreamPosition start =
         saved == null ? new StreamPosition.Since(Instant.now()) : StreamPosition.of(saved);
@@ -42,6 +45,7 @@ final class QueueProgress {
             : start;
     this.refusedTopic = topicOf(checkpoint.get(refusedKey));
     this.invalidTopic = topicOf(checkpoint.get(invalidKey));
+    this.unfitFor = checkpoint.get(unfitKey);
   }
 
   private static @Nullable Uri topicOf(@Nullable String saved) {
@@ -75,6 +79,20 @@ final class QueueProgress {
     invalidTopic = topic;
   }
 
+  /** Returns whether a message did not fit this mapping, and could not become a dead letter. */
+  boolean hasUnfitMessage(Rule.Mapping mapping) {
+    return fingerprint(mapping).equals(unfitFor);
+  }
+
+  void setUnfitFor(Rule.@Nullable Mapping mapping) {
+    unfitFor = mapping == null ? null : fingerprint(mapping);
+  }
+
+  /** The hash code of a record with enums would differ between nodes. */
+  private static String fingerprint(Rule.Mapping mapping) {
+    return Integer.toHexString(mapping.toString().hashCode());
+  }
+
   void addTo(Map<String, String> checkpoint) {
     StreamPosition current = position;
     checkpoint.put(positionKey, current.text());
@@ -83,6 +101,7 @@ final class QueueProgress {
     }
     addTopic(checkpoint, refusedKey, refusedTopic);
     addTopic(checkpoint, invalidKey, invalidTopic);
+    checkpoint.compute(unfitKey, (_, _) -> unfitFor);
   }
 
   private static void addTopic(Map<String, String> checkpoint, String key, @Nullable Uri topic) {

@@ -29,8 +29,8 @@ final class RabbitLosses {
   static final LossCause REJECTED =
       LossCause.durable(
           "rejected",
-          "a message could not be published; RabbitMQ keeps it only if its queue has a dead-letter"
-              + " exchange",
+          "a message could not be published. It is in QUEUE.dead or in its stream, unless it was"
+              + " oversized or its entry has on_failure: reject",
           SEE_STATUS + ", and check the dead-letter queue");
 
   private RabbitLosses() {}

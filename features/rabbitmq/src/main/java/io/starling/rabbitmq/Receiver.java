@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * drops a message after 20 redeliveries. Every new connection redelivers it too, so a new
  * connection consumes nothing until the router has room for the message that it refused.
  *
- * <p>A message that violates its contract could wait for days, so it becomes a dead letter. If that
- * fails, the entry consumes nothing until RabbitMQ accepts dead letters.
+ * <p>A message that cannot become an event could wait for days, so it becomes a dead letter. If
+ * that fails, the entry consumes nothing until RabbitMQ accepts dead letters, or the cause is gone.
  */
 final class Receiver extends Link {
   private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
@@ -66,8 +66,8 @@ final class Receiver extends Link {
   /** Null unless the current connection reads a stream. */
   private @Nullable StreamReading stream;
 
-  /** Whether RabbitMQ is known to keep the messages that the current connection rejects. */
-  private boolean hasDeadLetters;
+  /** Whether the current connection copies unfit messages, because RabbitMQ may not keep them. */
+  private boolean makesCopies;
 
   private volatile @Nullable Inbox latestInbox;
   private volatile @Nullable String refusal;
@@ -109,15 +109,23 @@ final class Receiver extends Link {
   @Override
   void serve() throws AmqpException, InterruptedException {
     try {
-      Uri invalid = progress.invalidTopic();
-      if (invalid != null && rule.router().enforcesContract(rule.realm(), invalid)) {
+      if (entry.onFailure() == Rule.OnUnfit.MOVE && awaitsCopy()) {
         deadLetters.verify();
       }
       progress.setInvalidTopic(null);
+      progress.setUnfitFor(null);
       connectAndConsume();
     } finally {
       deadLetters.disconnect();
     }
+  }
+
+  /** Returns whether a message whose copy has failed would be unfit again. */
+  private boolean awaitsCopy() {
+    Uri invalid = progress.invalidTopic();
+    return invalid == null
+        ? progress.hasUnfitMessage(entry.mapping())
+        : rule.router().enforcesContract(rule.realm(), invalid);
   }
 
   private void connectAndConsume() throws AmqpException, InterruptedException {
@@ -125,7 +133,8 @@ final class Receiver extends Link {
     latestInbox = inbox;
     try (AmqpChannel channel = broker.open(connectionName(), bodyMax(), inbox::add)) {
       try {
-        hasDeadLetters = declare(channel);
+        boolean hasDeadLetters = declare(channel);
+        makesCopies = !hasDeadLetters && entry.onFailure() == Rule.OnUnfit.MOVE;
         boolean isStream = !hasDeadLetters && channel.isStream(entry.queue());
         if (awaitRoom()) {
           consume(channel, inbox, isStream);
@@ -236,7 +245,8 @@ final class Receiver extends Link {
       }
       if (event instanceof Delivered delivery) {
         Pending pending = convert(delivery);
-        if (pending instanceof Pending.Unfit && stream == null) { // An offset moves in order.
+        // An offset moves in order, and an acknowledgement covers all earlier deliveries.
+        if (pending instanceof Pending.Unfit && stream == null && !needsCopy(pending)) {
           settle(channel, pending);
         } else {
           batch.add(pending);
@@ -259,7 +269,7 @@ final class Receiver extends Link {
       }
       return new Pending.Processed(delivery);
     }
-    if (delivery.size() > message.body().length) {
+    if (isOversized(delivery)) {
       return new Pending.Unfit(
           delivery, "its body has " + delivery.size() + " bytes, and the limit is " + bodyMax());
     }
@@ -270,17 +280,29 @@ final class Receiver extends Link {
       AtomicBoolean isDuplicate = new AtomicBoolean();
       IngressEvent event = maker.event(message, () -> isDuplicate.set(true));
       return new Pending.Converted(
-          delivery, hasDeadLetters ? event : event.waitingIfInvalid(), isDuplicate);
+          delivery, makesCopies ? event.waitingIfInvalid() : event, isDuplicate);
     } catch (RuntimeException unfit) {
       return new Pending.Unfit(delivery, String.valueOf(unfit.getMessage()));
     }
+  }
+
+  private static boolean isOversized(Delivered delivery) {
+    return delivery.size() > delivery.message().body().length;
+  }
+
+  /** A stream keeps its messages, and the body of an oversized message was not read. */
+  private boolean needsCopy(Pending pending) {
+    return pending instanceof Pending.Unfit
+        && makesCopies
+        && stream == null
+        && !isOversized(pending.delivery());
   }
 
   /** The body of an oversized message was not kept, so that message has no checksum. */
   private static StreamPosition.After positionAfter(long offset, Delivered delivery) {
     AmqpMessage message = delivery.message();
     String id = String.valueOf(message.properties().get(AmqpMessage.MESSAGE_ID));
-    return delivery.size() > message.body().length
+    return isOversized(delivery)
         ? new StreamPosition.After(offset)
         : new StreamPosition.After(offset, AmqpMessage.checksum("", id, message.body()));
   }
@@ -300,7 +322,11 @@ final class Receiver extends Link {
     batchStart = System.nanoTime();
     while (!rest.isEmpty() && !isOutOfTime()) {
       inFlight = rest.size();
-      rest = rest.subList(publishOnce(channel, rest), rest.size());
+      // The messages after a copy wait for it, or its failure would repeat them.
+      int beforeCopy = (int) rest.stream().takeWhile(it -> !needsCopy(it)).count();
+      List<Pending> part = rest.subList(0, Math.min(beforeCopy + 1, rest.size()));
+      rest = rest.subList(publishOnce(channel, part), rest.size());
+      batchStart = progress.refusedTopic() == null ? System.nanoTime() : batchStart;
       if (progress.refusedTopic() != null) {
         retries = retries == null ? BACKOFF.start(new Random()) : retries;
         park(retries.next().toNanos());
@@ -330,12 +356,13 @@ final class Receiver extends Link {
         Uri error = errors.next();
         if (WampUris.INVALID_ARGUMENT.equals(error)) {
           String reason = "it violates the contract of " + topic;
-          if (!hasDeadLetters) { // The router has not tried the rest of the batch.
+          Pending.Unfit invalid = new Pending.Unfit(pending.delivery(), reason);
+          if (makesCopies) { // The router has not tried the rest of the batch.
             acknowledge(channel, lastToAcknowledge);
-            moveToDeadLetters(channel, converted, reason);
+            moveToDeadLetters(channel, invalid, topic);
             return settled + 1;
           }
-          outcome = new Pending.Unfit(pending.delivery(), reason);
+          outcome = invalid;
         } else if (error != null && !RefusalKind.of(error).isTransient()) {
           outcome = new Pending.Unfit(pending.delivery(), refusalOf(topic, error));
         } else if (error != null) {
@@ -344,7 +371,11 @@ final class Receiver extends Link {
           break;
         }
       }
-      if (settle(channel, outcome)) {
+      if (outcome instanceof Pending.Unfit unfit && needsCopy(unfit)) {
+        acknowledge(channel, lastToAcknowledge);
+        lastToAcknowledge = 0;
+        moveToDeadLetters(channel, unfit, null);
+      } else if (settle(channel, outcome)) {
         lastToAcknowledge = pending.delivery().tag();
       }
       settled++;
@@ -359,13 +390,16 @@ final class Receiver extends Link {
     }
   }
 
-  private void moveToDeadLetters(AmqpChannel channel, Pending.Converted invalid, String reason)
+  /** {@code violated} is the topic whose contract the message violates, if that is the cause. */
+  private void moveToDeadLetters(AmqpChannel channel, Pending.Unfit unfit, @Nullable Uri violated)
       throws AmqpException, InterruptedException {
-    progress.setInvalidTopic(invalid.event().topic());
-    deadLetters.add(invalid.delivery().message(), reason);
+    progress.setInvalidTopic(violated);
+    progress.setUnfitFor(entry.mapping());
+    deadLetters.add(unfit.delivery().message(), unfit.reason());
     progress.setInvalidTopic(null);
-    settle(channel, new Pending.Moved(invalid.delivery(), reason));
-    channel.acknowledge(invalid.delivery().tag());
+    progress.setUnfitFor(null);
+    settle(channel, new Pending.Moved(unfit.delivery(), unfit.reason()));
+    channel.acknowledge(unfit.delivery().tag());
   }
 
   private static String refusalOf(Uri topic, Uri error) {

@@ -98,8 +98,19 @@ record Rule(
       @Nullable Expression kwargs,
       @Nullable Expression id) {}
 
+  /** What happens to a message that cannot become an event. */
+  enum OnUnfit {
+    MOVE,
+    REJECT
+  }
+
   /** A queue whose messages are published. */
-  record In(String queue, int prefetch, @Nullable Declaration declaration, Mapping mapping) {}
+  record In(
+      String queue,
+      int prefetch,
+      @Nullable Declaration declaration,
+      Mapping mapping,
+      OnUnfit onFailure) {}
 
   Rule withStarts(Map<String, String> positions) {
     List<Out> decided = out.stream().map(it -> it.with(durability(it, positions))).toList();

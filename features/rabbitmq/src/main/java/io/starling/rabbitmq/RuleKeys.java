@@ -79,6 +79,8 @@ record RuleKeys(
           @Nullable Expression id,
       @Key(fallback = "500", min = "1", max = "2000", doc = "Maximum unacknowledged messages.")
           int prefetch,
+      @Key(fallback = "move", doc = "For a message that [cannot be published](#rejected-messages).")
+          Rule.OnUnfit onFailure,
       @Key(unset = "none", needsValue = true, doc = "Declares the queue.") @Nullable Queue declare,
       Location at) {}
 

@@ -159,7 +159,8 @@ final class RuleReader {
         keys.queue(),
         keys.prefetch(),
         keys.declare() == null ? null : declaration(keys.declare()),
-        new Rule.Mapping(keys.topic(), keys.encoding(), keys.args(), keys.kwargs(), keys.id()));
+        new Rule.Mapping(keys.topic(), keys.encoding(), keys.args(), keys.kwargs(), keys.id()),
+        keys.onFailure());
   }
 
   private static Rule.Declaration declaration(RuleKeys.Queue queue) {

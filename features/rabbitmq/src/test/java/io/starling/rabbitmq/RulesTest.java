@@ -98,7 +98,7 @@ class RulesTest {
           requests.add(request);
           recreated.join();
         };
-    load(rule("first", "default", "q"));
+    load("{name: first, realm: shop, in: [{queue: q, topic: com.t, on_failure: reject}]}");
     assertThat(requests.take()).isEqualTo("reject");
 
     root.call("starling.realm.delete", "shop").join();
