@@ -73,7 +73,7 @@ class FailedStartTest {
   void load() {
     MemorySecrets store = new MemorySecrets(new SecurityDirectory());
     Losses losses = new Losses("a", store, _ -> true, InstantSource.system(), Runnable::run);
-    RealmStore realms = new RealmStore(null, null, null, store, null, losses);
+    RealmStore realms = new RealmStore(null, null, null, null, store, null, losses);
     runner = new JobRunner<>(new FakeCluster("a"), realms, "test", (_, _) -> start());
     reports =
         new JobReports<>(new OwnReports(), "test.status", runner, Subject::name, (_, _) -> null);

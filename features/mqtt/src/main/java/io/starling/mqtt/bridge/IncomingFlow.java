@@ -15,7 +15,9 @@ import io.starling.mqtt.topic.Topic;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.RefusalKind;
 import io.starling.router.port.Reservation;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.Receivers;
 import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  * Publishes the messages of one connection as events, in order and in batches. A message is
  * acknowledged after its event is routed and, if its topic is durable, on disk. Acknowledgements
  * keep the order of the messages, as MQTT requires.
+ *
+ * <p>A message that cannot be published must not wait, because the broker would drop the valid ones
+ * after it. Without {@code dead_letter}, it goes to the rule's {@linkplain MqttRule#ownDeadLetters
+ * own topic}, whose history is created for the first such message.
  *
  * <p>The bridge never asks for QoS 2, but some brokers send it anyway. Such a message gets the
  * answers of QoS 2 and the guarantee of QoS 1.
@@ -57,6 +64,10 @@ final class IncomingFlow {
   private static final Backoff AFTER_REFUSAL =
       Backoff.doubling(Duration.ofMillis(50), Duration.ofSeconds(5));
 
+  /** A subscriber to all topics must not get what a contract has refused. */
+  private static final Receivers ONLY_HISTORY =
+      new Receivers(null, null, null, null, null, Set.of());
+
   /** A message that is not acknowledged yet. */
   private static final class Unacknowledged {
     final int packetId;
@@ -67,6 +78,9 @@ final class IncomingFlow {
     @Nullable IngressEvent event;
 
     @Nullable Uri deadLetterTopic;
+
+    /** Whether the event goes to the rule's own topic for dead letters. */
+    boolean isOwnLetter;
 
     /** Why the message is given up, or goes to the dead-letter topic. */
     @Nullable String failure;
@@ -146,18 +160,30 @@ final class IncomingFlow {
     Unacknowledged added = enqueue(packetId, message.qos(), 2L * message.memory());
     MqttRule.In entry = entryOf(message.topic());
     if (entry == null) {
-      subscriptions.unmatched(message.topic());
+      String problem = subscriptions.unmatched(message.topic());
+      if (problem != null) {
+        keep(added, message.topic().uri(), new MqttPayload(message), problem);
+      }
     } else if (message.retain() && subscriptions.repeatsRetained(entry)) {
       context.counts().skip(MqttBridgeLosses.RETAINED_REPEAT, 1);
     } else {
       Topic local = entry.mapping().toLocal(message.topic());
       if (local == null) {
         added.failure = "its topic is too long";
+        keep(added, entry.mapping().local(), new MqttPayload(message), added.failure);
       } else {
         added.event = eventOf(message, local, entry);
         added.deadLetterTopic = entry.deadLetter();
       }
     }
+  }
+
+  private void keep(Unacknowledged message, Uri topic, Payload payload, String reason) {
+    Uri original = Uri.of(RuleCounts.shorten(topic.text()));
+    PublishOptions options =
+        context.deadLetterOptions(original, reason).withReceivers(ONLY_HISTORY);
+    message.event = new IngressEvent(rule.ownDeadLetters(), payload, options);
+    message.isOwnLetter = true;
   }
 
   /** Adds a message that cannot be read. */
@@ -223,13 +249,28 @@ final class IncomingFlow {
         events.add(message.event);
       }
     }
-    if (!batch.isEmpty()) {
+    if (batch.stream().anyMatch(it -> it.isOwnLetter)
+        && !context.isDurable(rule.ownDeadLetters())) {
+      isPublishing = true;
+      var _ =
+          context
+              .addHistory(rule.ownDeadLetters())
+              .whenCompleteAsync((_, _) -> historyAdded(batch), loop);
+    } else if (!batch.isEmpty()) {
       isPublishing = true;
       context.publish(
           rule.name().hashCode(),
           events,
           (List<@Nullable Uri> errors) -> loop.execute(() -> published(batch, errors)));
     }
+  }
+
+  /** Continues, and gives up the dead letters if the store has refused their history. */
+  private void historyAdded(List<Unacknowledged> batch) {
+    if (!context.isDurable(rule.ownDeadLetters())) {
+      batch.stream().filter(it -> it.isOwnLetter).forEach(it -> it.event = null);
+    }
+    published(List.of(), List.of());
   }
 
   boolean isPublishing() {
@@ -264,6 +305,13 @@ final class IncomingFlow {
   private @Nullable String settle(Unacknowledged message, @Nullable Uri error) {
     IngressEvent event = Objects.requireNonNull(message.event);
     String earlier = message.failure;
+    if (message.isOwnLetter && !mayStoreLater(event, error)) {
+      if (error == null) {
+        context.counts().countDeadLetter("an incoming message is kept in " + event.topic());
+      }
+      message.event = null;
+      return null;
+    }
     if (error == null) {
       if (earlier == null) {
         context.counts().countReceived();
@@ -283,12 +331,21 @@ final class IncomingFlow {
       return "the dead-letter topic " + topic + " has no durable history";
     }
     message.failure = reason;
-    message.event =
-        topic == null
-            ? null
-            : new IngressEvent(
-                topic, event.payload(), context.deadLetterOptions(event.topic(), reason));
+    if (topic == null) {
+      keep(message, event.topic(), event.payload(), reason);
+    } else {
+      message.event =
+          new IngressEvent(
+              topic, event.payload(), context.deadLetterOptions(event.topic(), reason));
+    }
     return null;
+  }
+
+  /** A full disk must not stop the rule's live topics. */
+  private boolean mayStoreLater(IngressEvent letter, @Nullable Uri error) {
+    return error != null
+        && RefusalKind.of(error).isTransient()
+        && context.router().hasRoomFor(context.realm(), letter.topic());
   }
 
   /** Returns whether the oldest message needs only its acknowledgement. */

@@ -7,6 +7,9 @@ import io.starling.kit.rule.RuleLosses;
 final class MqttBridgeLosses {
 
   private static final String USE_QOS_1 = "set qos: 1 for topics that must not lose messages";
+  private static final String SEE_DEAD_LETTERS =
+      "see last_error in starling mqtt-bridge status, and read the history of"
+          + " mqtt_bridge.NAME.dead_letters";
 
   static final LossCause SESSION_LOST =
       LossCause.durable(
@@ -14,15 +17,12 @@ final class MqttBridgeLosses {
           "the broker lost the rule's session with an unknown number of messages, counted as one",
           "enable the broker's persistence, and keep sessions for the longest outage");
   static final LossCause REJECTED =
-      LossCause.durable(
-          "rejected",
-          "an incoming message could not be published",
-          "see last_error in starling mqtt-bridge status");
+      LossCause.durable("rejected", "an incoming message could not be published", SEE_DEAD_LETTERS);
   static final LossCause UNEXPECTED_TOPIC =
       LossCause.durable(
           "unexpected_topic",
           "the broker sent a message under a topic that no entry of the rule matches",
-          "see last_error in starling mqtt-bridge status");
+          SEE_DEAD_LETTERS);
   static final LossCause NOT_RETAINED =
       LossCause.live(
           "not_retained",

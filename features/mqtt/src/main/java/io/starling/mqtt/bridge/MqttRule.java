@@ -90,6 +90,11 @@ record MqttRule(
         .toList();
   }
 
+  /** Returns the topic that keeps the incoming messages which have no {@code dead_letter}. */
+  Uri ownDeadLetters() {
+    return Uri.of("mqtt_bridge." + name.replaceAll("[.-]", "_") + ".dead_letters");
+  }
+
   /** Returns the client id. The default is the same on all nodes, and differs between clusters. */
   String clientIdWith(RealmMark mark) {
     String hash = mark.text().substring(mark.text().indexOf(':') + 1);

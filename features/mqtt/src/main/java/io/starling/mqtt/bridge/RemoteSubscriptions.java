@@ -176,12 +176,14 @@ final class RemoteSubscriptions {
     return filters.get(rule.in().indexOf(entry)).repeatsRetained;
   }
 
-  /** Counts a message that no entry matches. It is a loss, unless an edit explains it. */
-  void unmatched(Topic topic) {
+  /**
+   * Counts a message that no entry matches. Returns the problem, or null if an edit explains it.
+   */
+  @Nullable String unmatched(Topic topic) {
     if (Stream.concat(granted.keySet().stream(), recentlyRemoved().keySet().stream())
         .anyMatch(filter -> TopicMapping.matches(filter, topic.name()))) {
       context.counts().skip(MqttBridgeLosses.UNMATCHED, 1);
-      return;
+      return null;
     }
     String problem =
         "the broker has sent a message under the topic "
@@ -190,6 +192,7 @@ final class RemoteSubscriptions {
             + " and otherwise give the rule a new client_id";
     topics.failed(problem);
     context.lost(MqttBridgeLosses.UNEXPECTED_TOPIC, 1, problem);
+    return problem;
   }
 
   private Map<String, Long> recentlyRemoved() {

@@ -4,6 +4,7 @@ import io.starling.router.history.api.Place;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -18,6 +19,8 @@ public final class DurableHistories {
   private static final long LIVE_BYTES = 16 << 20;
   private static final Duration LIVE_TIME = Duration.ofMinutes(1);
 
+  private static final int COPIES = 2;
+
   private DurableHistories() {}
 
   /** Returns whether a durable history stores all topics that match a pattern. */
@@ -26,6 +29,28 @@ public final class DurableHistories {
         && realm.effectiveRouting().routing().eventHistory().stream()
             .filter(HistorySettings::durable)
             .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, Uri.of(uri)));
+  }
+
+  /**
+   * Gives a topic a durable history with the default limits, unless it has a history of its own.
+   */
+  public static void add(SecurityDirectory draft, Uri realm, Uri topic) {
+    Realm present = draft.realm(realm);
+    if (present != null
+        && present.definition().histories().find(MatchPolicy.EXACT, topic) == null) {
+      HistorySettings history =
+          new HistorySettings(
+              MatchPolicy.EXACT,
+              topic,
+              0,
+              0,
+              null,
+              true,
+              COPIES,
+              HistorySettings.MissingCopies.ACCEPT);
+      draft.define(
+          present.definition().withHistories(present.definition().histories().with(history)));
+    }
   }
 
   /** Returns whether a history with {@code full: refuse} stores all topics of a pattern. */

@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -111,6 +112,17 @@ public final class RuleContext {
         realms().directory().realm(realm()), MatchPolicy.EXACT, topic.text());
   }
 
+  /** Gives a topic a durable history, on another thread. The future fails if the store refuses. */
+  public CompletableFuture<?> addHistory(Uri topic) {
+    return CompletableFuture.runAsync(
+        () -> {
+          if (!isDeleted()) {
+            realms().changes().run(draft -> DurableHistories.add(draft, realm(), topic));
+          }
+        },
+        Thread::startVirtualThread);
+  }
+
   /** Returns the facts that every rule has: its rate, and whether its connection is configured. */
   public Evidence evidence() {
     Evidence evidence = new Evidence().rate(counts.rate());
@@ -126,8 +138,12 @@ public final class RuleContext {
 
   /** Counts messages that did not cross, and shows the detail in the rule's status. */
   public void lost(LossCause cause, long messages, String detail) {
+    lost(cause, messages, detail, null);
+  }
+
+  void lost(LossCause cause, long messages, String detail, @Nullable String topic) {
     counts.failed(detail);
-    realms().losses().count(subject, cause, messages);
+    realms().losses().count(subject, cause, messages, topic);
   }
 
   /**

@@ -30,7 +30,7 @@ class JobRunnerTest {
         new JobRunner<>(
             cluster,
             new RealmStore(
-                null, null, null, new MemorySecrets(new SecurityDirectory()), null, null),
+                null, null, null, null, new MemorySecrets(new SecurityDirectory()), null, null),
             "test",
             (_, _) -> fail("not started"));
     runner.require(new Capability(12));

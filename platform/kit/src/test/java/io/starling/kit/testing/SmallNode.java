@@ -61,6 +61,7 @@ import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.authorization.Enforcement;
 import io.starling.security.authorization.ProtectedProcedures;
 import io.starling.security.directory.Change;
+import io.starling.security.directory.Changes;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
 import io.starling.security.durable.DurableDirectory;
@@ -467,11 +468,24 @@ public final class SmallNode
     NamedSecrets named = namedSecrets();
     DocumentContext documents =
         DocumentContext.of(secrets, MASTER, directory, named, null, Runnable::run);
+    Changes changes =
+        new Changes() {
+          @Override
+          public <T> T call(Function<SecurityDirectory, T> change) {
+            return change.apply(directory);
+          }
+        };
     return new FeatureContext(
         cluster,
         this,
         new RealmStore(
-            MASTER, new MasterAccess(directory, MASTER), directory, secrets, documents, losses()),
+            MASTER,
+            new MasterAccess(directory, MASTER),
+            directory,
+            changes,
+            secrets,
+            documents,
+            losses()),
         new NodeCredentials(
             loginSecret, tickets, revoked, OAuthSettings.DEFAULT, named, new CurrentSettings()),
         new PlainFolders(null),

@@ -82,7 +82,13 @@ public record NodeContext(
             secrets, master, directory, namedSecrets, storage.path(), cluster.gate()::whenJoined);
     RealmStore realms =
         new RealmStore(
-            master, administration.masterAccess(), directory, secrets, documents, storage.losses());
+            master,
+            administration.masterAccess(),
+            directory,
+            administration.changes(),
+            secrets,
+            documents,
+            storage.losses());
     NodeCredentials credentials =
         new NodeCredentials(
             administration.loginSecret(),

@@ -28,6 +28,7 @@ import io.starling.security.authentication.LoginSecret;
 import io.starling.security.authentication.MasterAccess;
 import io.starling.security.authentication.RecordUpgrade;
 import io.starling.security.directory.Change;
+import io.starling.security.directory.Changes;
 import io.starling.security.directory.CheckedChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentException;
@@ -367,6 +368,11 @@ public final class Administration implements AutoCloseable {
 
   public MasterAccess masterAccess() {
     return masterAccess;
+  }
+
+  /** Returns what changes the directory, and stores the result. */
+  public Changes changes() {
+    return durable;
   }
 
   /** Takes better stored forms of passwords. */
