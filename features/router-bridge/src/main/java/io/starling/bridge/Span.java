@@ -27,6 +27,7 @@ import io.starling.kit.history.Backlog;
 import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.history.Clearings;
 import io.starling.kit.history.DurableHistories;
+import io.starling.kit.outbox.ForbiddenTopics;
 import io.starling.kit.report.Contact;
 import io.starling.kit.report.Evidence;
 import io.starling.kit.report.LossCause;
@@ -109,6 +110,8 @@ final class Span {
 
   /** The topics that each {@code RetainedMirror} watches, by the name of its entry. */
   private final Map<String, Set<String>> mirrored = new ConcurrentHashMap<>();
+
+  private final Map<DurableEntry, ForbiddenTopics> forbidden = new ConcurrentHashMap<>();
 
   private final Backoff.Retries soon = retries(Duration.ofMillis(200), Duration.ofSeconds(10));
   private final Backoff.Retries later = retries(Duration.ofMinutes(1), Duration.ofMinutes(1));
@@ -367,14 +370,18 @@ final class Span {
     return switch (share.delivery(direction)) {
       case LIVE -> EventCrossing.live(way);
       case RETAINED -> EventCrossing.retained(way, retention(way.names()));
-      case DURABLE ->
-          EventCrossing.durable(
-              way,
-              new EventCrossing.Durability(
-                  positions.of(DurableEntry.of(direction, share, shared)),
-                  share.deadLetter().map(topic -> deadLetters(here, topic)).orElse(null),
-                  (position, events) -> gapCauses(direction, position, events)));
+      case DURABLE -> EventCrossing.durable(way, durability(share, direction, here));
     };
+  }
+
+  private EventCrossing.Durability durability(Share share, Direction direction, End here) {
+    DurableEntry entry = DurableEntry.of(direction, share, shared);
+    return new EventCrossing.Durability(
+        positions.of(entry),
+        forbidden.computeIfAbsent(
+            entry, _ -> ForbiddenTopics.of(share.durability(), entry.match(), System::nanoTime)),
+        share.deadLetter().map(topic -> deadLetters(here, topic)).orElse(null),
+        (position, events) -> gapCauses(direction, position, events));
   }
 
   private EventCrossing.Retention retention(Names names) {

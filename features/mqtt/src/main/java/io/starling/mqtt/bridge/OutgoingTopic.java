@@ -14,6 +14,7 @@ import io.starling.kit.rule.OutgoingEvents.Item;
 import io.starling.kit.rule.RuleContext;
 import io.starling.kit.rule.RuleCounts;
 import io.starling.mqtt.bridge.RefusalJudge.Refused;
+import io.starling.mqtt.packet.BrokerCode;
 import io.starling.mqtt.packet.BrokerCode.Fault;
 import io.starling.mqtt.packet.BrokerPacket;
 import io.starling.mqtt.packet.BrokerReason;
@@ -131,7 +132,7 @@ final class OutgoingTopic {
   /** Returns the event to send now, or null. */
   @Nullable Entry<Item> next(long now) {
     judge.checkIdle();
-    return maySend(now) ? events.outbox().next() : null;
+    return maySend(now) ? events.next() : null;
   }
 
   /** Returns whether events wait only for the answers to earlier messages. */
@@ -207,8 +208,20 @@ final class OutgoingTopic {
       deliveries.requestFailed(NOT_RETAINED);
       drop(item, MqttBridgeLosses.NOT_RETAINED, NOT_RETAINED);
     } else {
-      refused(item, Refused.with(reason), "the broker refuses it: " + reason);
+      String problem = "the broker refuses it: " + reason;
+      if (!takesDetour(item, reason, problem)) {
+        refused(item, Refused.with(reason), problem);
+      }
     }
+  }
+
+  /** Returns whether the event's topic is forbidden, and other topics do not wait for it. */
+  private boolean takesDetour(Entry<Item> item, @Nullable BrokerReason reason, String problem) {
+    if (reason == null || !reason.is(BrokerCode.NOT_AUTHORIZED)) {
+      return false;
+    }
+    judge.forget(item);
+    return events.forbidden(item, problem);
   }
 
   void confirmed(Entry<Item> item) {
@@ -281,10 +294,11 @@ final class OutgoingTopic {
     lastSuspect = item.number();
     sendsSuspectsAlone = true;
     pause(reason);
+    String problem = "each time it is sent, " + reason;
     if (stated != null && stated.fault() == Fault.UNKNOWN) {
-      refused(item, Refused.with(stated), "each time it is sent, " + reason);
-    } else if (++strikes >= DISCONNECTS_TO_FAIL) {
-      fail(item, "each time it is sent, " + reason);
+      refused(item, Refused.with(stated), problem);
+    } else if (++strikes >= DISCONNECTS_TO_FAIL && !takesDetour(item, stated, problem)) {
+      fail(item, problem);
     }
   }
 

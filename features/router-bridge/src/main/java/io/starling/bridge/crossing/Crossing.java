@@ -12,6 +12,11 @@ public interface Crossing {
   /** Does periodic work; must not block. */
   default void poll() {}
 
+  /** Unsubscribes if the entry must read its events again, and returns whether it has. */
+  default boolean endIfSpent() {
+    return false;
+  }
+
   /** Returns how many events are sent and not acknowledged yet. */
   default int inFlight() {
     return 0;

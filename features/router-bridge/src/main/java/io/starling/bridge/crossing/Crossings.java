@@ -93,6 +93,8 @@ public final class Crossings implements AutoCloseable {
         entry.refusal = revocation;
         entry.handle = null;
         revoked.remove(handle);
+      } else if (handle != null && Objects.requireNonNull(entry.crossing).endIfSpent()) {
+        entry.handle = null;
       }
       if (entry.handle == null && entry.answer == null) {
         entry.close();

@@ -1,14 +1,16 @@
 package io.starling.bridge.crossing;
 
 import io.starling.client.Event;
+import io.starling.kit.outbox.ForbiddenTopics;
 import io.starling.kit.report.LossCause;
 import io.starling.router.port.EventReceivers;
+import io.starling.router.port.RefusalKind;
 import io.starling.wamp.message.Receivers;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** An event from a durable history. It is retried until accepted, dead-lettered or skipped. */
+/** An event from a durable history. It is retried until accepted, dead-lettered or given up. */
 final class DurableEvent extends OutgoingEvent {
 
   private final @Nullable DeadLetters deadLetters;
@@ -37,6 +39,11 @@ final class DurableEvent extends OutgoingEvent {
   }
 
   @Override
+  public boolean isDeadLetter() {
+    return poison != null;
+  }
+
+  @Override
   boolean awaitsStorage() {
     return true;
   }
@@ -61,7 +68,11 @@ final class DurableEvent extends OutgoingEvent {
 
   @Override
   public void lost(Refusal refusal) {
-    lose(BridgeLosses.UNDELIVERABLE, "cannot be encoded", refusal.text());
+    if (refusal.kind() == RefusalKind.FORBIDDEN) {
+      lose(ForbiddenTopics.CAUSE, "was passed over", refusal.text());
+    } else {
+      lose(BridgeLosses.UNDELIVERABLE, "cannot be encoded", refusal.text());
+    }
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.starling.client.Event;
 import io.starling.client.EventHandler;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
+import io.starling.kit.outbox.ForbiddenTopics;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.report.LossCause;
 import io.starling.wamp.message.Passthru;
@@ -45,7 +46,8 @@ public final class EventCrossing implements Crossing, EventHandler {
   private final EntryPermission receiver;
   private final Outbox<EventSender.Item, String> outbox =
       new Outbox<>(EventSender.PACING, System::nanoTime, new Random());
-  private final EventSender sender = new EventSender(outbox);
+  private final EventSender sender;
+  private volatile @Nullable Subscription durableSubscription;
 
   /** What a retained entry keeps across connections. */
   public record Retention(String entry, Set<String> mirrored) {}
@@ -57,6 +59,7 @@ public final class EventCrossing implements Crossing, EventHandler {
    */
   public record Durability(
       Progress progress,
+      ForbiddenTopics forbidden,
       @Nullable DeadLetters deadLetters,
       BiFunction<@Nullable String, Long, Map<LossCause, Long>> gapCauses) {}
 
@@ -69,6 +72,8 @@ public final class EventCrossing implements Crossing, EventHandler {
             : new RetainedMirror(way, retention.entry, retention.mirrored, outbox::hasQueued);
 
     this.durability = durability;
+    this.sender =
+        new EventSender(outbox, durability == null ? ForbiddenTopics.none() : durability.forbidden);
     this.plainOptions =
         options(null, Objects.requireNonNull(way.from().attributesTo(way.to(), Map.of())));
   }
@@ -103,6 +108,7 @@ public final class EventCrossing implements Crossing, EventHandler {
         .subscribe(own.withAfter(durability.progress.resume(outbox, from.clock())), this)
         .thenApply(
             subscription -> {
+              durableSubscription = subscription;
               from.pace(subscription, sender);
               return subscription;
             });
@@ -214,6 +220,16 @@ public final class EventCrossing implements Crossing, EventHandler {
     if (mirror != null) {
       mirror.poll();
     }
+  }
+
+  @Override
+  public boolean endIfSpent() {
+    Subscription subscription = durableSubscription;
+    if (subscription == null || !sender.mustReread()) {
+      return false;
+    }
+    CompletableFuture<?> _ = subscription.unsubscribe();
+    return true;
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.starling.bridge.crossing;
 
+import io.starling.kit.outbox.ForbiddenTopics;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.outbox.Outbox.Blocker;
 import io.starling.kit.outbox.Outbox.Entry;
 import io.starling.kit.outbox.Pacing;
+import io.starling.kit.outbox.TopicDetour;
 import io.starling.router.port.RefusalKind;
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
@@ -28,6 +30,14 @@ final class EventSender {
 
     /** Publishes the event; the future completes when the receiver has answered. */
     CompletableFuture<?> publish(long chain);
+
+    /** Returns the topic on the side that the event comes from. */
+    String topic();
+
+    /** Returns whether {@link #publish} goes to a dead-letter topic instead of the receiver. */
+    default boolean isDeadLetter() {
+      return false;
+    }
 
     /** Returns the size of the payload in bytes. */
     int size();
@@ -68,6 +78,8 @@ final class EventSender {
   private static final AtomicLong CHAINS = new AtomicLong();
 
   private final Outbox<Item, String> outbox;
+  private final ForbiddenTopics forbidden;
+  private final TopicDetour<Item> detour;
   private final Semaphore room = new Semaphore(CAPACITY);
   private volatile Runnable onRelease = () -> {};
 
@@ -80,8 +92,10 @@ final class EventSender {
   /** The event that an operator has given up while its retry was in flight. */
   private @Nullable Entry<Item> skipped;
 
-  EventSender(Outbox<Item, String> outbox) {
+  EventSender(Outbox<Item, String> outbox, ForbiddenTopics forbidden) {
     this.outbox = outbox;
+    this.forbidden = forbidden;
+    this.detour = new TopicDetour<>(outbox, forbidden, Item::topic, this::remove);
   }
 
   /** Queues an event, with the position after it if it is durable. Blocks until there is room. */
@@ -101,7 +115,7 @@ final class EventSender {
   }
 
   private void send() {
-    for (Entry<Item> next = outbox.next(); next != null; next = outbox.next()) {
+    for (Entry<Item> next = detour.next(); next != null; next = detour.next()) {
       if (isAloneInFlight || (next.message().travelsAlone() && outbox.inFlight() > 0)) {
         return;
       }
@@ -113,16 +127,20 @@ final class EventSender {
     outbox.send(entry);
     isAloneInFlight = entry.message().travelsAlone();
     chain = chain == 0 ? CHAINS.incrementAndGet() : chain;
+    // In the chain, its expected refusal would make the router refuse the events after it.
+    long own = forbidden.isPassedOver(entry.message().topic()) ? 0 : chain;
     CompletableFuture<?> _ =
-        entry.message().publish(chain).whenComplete((_, failure) -> answered(entry, failure));
+        entry.message().publish(own).whenComplete((_, failure) -> answered(entry, failure));
   }
 
   private synchronized void answered(Entry<Item> entry, @Nullable Throwable failure) {
     isAloneInFlight = false;
     if (failure == null) {
       entry.message().accepted();
-      outbox.done(entry);
-      release(entry);
+      remove(entry);
+      if (!entry.message().isDeadLetter()) {
+        detour.accepted(entry);
+      }
     } else {
       refused(entry, Refusal.of(failure));
     }
@@ -130,11 +148,9 @@ final class EventSender {
   }
 
   private synchronized void sendAfterPause() {
-    Duration pause = outbox.pause();
-    if (pause.isZero()) {
-      send();
-    } else if (outbox.inFlight() == 0) {
-      CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS)
+    send();
+    if (outbox.inFlight() == 0 && outbox.hasQueued() && !detour.mustReread()) {
+      CompletableFuture.delayedExecutor(outbox.pause().toNanos(), TimeUnit.NANOSECONDS)
           .execute(this::sendAfterPause);
     }
   }
@@ -147,10 +163,16 @@ final class EventSender {
       abandon(item);
     } else if (entry.equals(skipped)) {
       drop(entry, () -> item.skipped(refusal.text()));
-    } else if (item.retries(refusal)) {
-      retry(entry, refusal);
-    } else {
+    } else if (!item.retries(refusal)) {
       drop(entry, () -> item.lost(refusal));
+    } else if (refusal.kind() == RefusalKind.FORBIDDEN && !item.isDeadLetter()) {
+      switch (detour.refused(entry, refusal.text())) {
+        case WAIT -> retry(entry, refusal);
+        case TRY_OTHERS -> chain = 0;
+        case PASS_OVER -> drop(entry, () -> item.lost(refusal));
+      }
+    } else {
+      retry(entry, refusal);
     }
   }
 
@@ -162,6 +184,11 @@ final class EventSender {
     } else {
       outbox.retry(entry, BACKOFF, problem);
     }
+  }
+
+  private void remove(Entry<Item> entry) {
+    outbox.done(entry);
+    release(entry);
   }
 
   private void drop(Entry<Item> entry, Runnable count) {
@@ -190,6 +217,11 @@ final class EventSender {
   /** Returns the size of the payloads that wait or are in flight. */
   long bytes() {
     return outbox.bytes();
+  }
+
+  /** See {@link TopicDetour#mustReread}. */
+  synchronized boolean mustReread() {
+    return detour.mustReread();
   }
 
   /** Returns which event holds up the others and why; null if events flow. */

@@ -97,6 +97,11 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
   }
 
   @Override
+  public final String topic() {
+    return event.topic();
+  }
+
+  @Override
   public final int size() {
     return event.size();
   }

@@ -2,6 +2,7 @@ package io.starling.bridge.crossing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.kit.outbox.ForbiddenTopics;
 import io.starling.kit.outbox.Outbox;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,8 @@ class EventSenderTest {
   private final List<String> losses = new ArrayList<>();
 
   private static EventSender connect() {
-    return new EventSender(new Outbox<>(EventSender.PACING, () -> 0, new Random(1)));
+    return new EventSender(
+        new Outbox<>(EventSender.PACING, () -> 0, new Random(1)), ForbiddenTopics.none());
   }
 
   @Test

@@ -12,6 +12,11 @@ record FakeEvent(CompletableFuture<?> answer, List<String> losses) implements Ev
   }
 
   @Override
+  public String topic() {
+    return "com.news";
+  }
+
+  @Override
   public int size() {
     return 1;
   }

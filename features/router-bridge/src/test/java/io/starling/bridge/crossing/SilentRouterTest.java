@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.bridge.BridgeTest;
 import io.starling.bridge.StrangeRouter;
 import io.starling.client.WampClient;
+import io.starling.kit.outbox.ForbiddenTopics;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
@@ -35,7 +36,8 @@ class SilentRouterTest {
 
   private final AtomicLong now = new AtomicLong();
   private final EventSender sender =
-      new EventSender(new Outbox<>(EventSender.PACING, now::get, new Random(1)));
+      new EventSender(
+          new Outbox<>(EventSender.PACING, now::get, new Random(1)), ForbiddenTopics.none());
 
   @Test
   void anUnansweredSubscriptionIsReportedUntilItsAnswerArrives() throws Exception {

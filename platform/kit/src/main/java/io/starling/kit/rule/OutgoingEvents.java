@@ -2,9 +2,11 @@ package io.starling.kit.rule;
 
 import io.starling.kit.delivery.BacklogWindow;
 import io.starling.kit.history.Backlog;
+import io.starling.kit.outbox.ForbiddenTopics;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.outbox.Outbox.Entry;
 import io.starling.kit.outbox.Pacing;
+import io.starling.kit.outbox.TopicDetour;
 import io.starling.kit.report.LossCause;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
@@ -42,6 +44,8 @@ public final class OutgoingEvents {
   private final Runnable wake;
   private final Outbox<Item, Place> outbox;
   private final SendBuffer buffer;
+  private final ForbiddenTopics forbidden;
+  private final TopicDetour<Item> detour;
   private final EventSource source;
   private volatile boolean isStopping;
 
@@ -50,6 +54,7 @@ public final class OutgoingEvents {
       OutgoingEntry entry,
       @Nullable Backlog backlog,
       BacklogWindow window,
+      ForbiddenTopics forbidden,
       Pacing pacing,
       Runnable wake) {
     this.rule = rule;
@@ -59,6 +64,8 @@ public final class OutgoingEvents {
     this.wake = wake;
     this.outbox = new Outbox<>(pacing, System::nanoTime, new Random());
     this.buffer = new SendBuffer(outbox, rule.buffer(), rule.memory().open(), window);
+    this.forbidden = forbidden;
+    this.detour = new TopicDetour<>(outbox, forbidden, OutgoingEvents::topicOf, buffer::done);
     this.source =
         backlog == null
             ? rule.readLive(entry, this::addLive)
@@ -80,7 +87,15 @@ public final class OutgoingEvents {
     BacklogWindow window =
         new BacklogWindow(rule.messaging().budget(), rule.realm(), System::nanoTime);
     Backlog backlog = entry.isDurable() ? rule.backlog(entry, checkpoint) : null;
-    return new OutgoingEvents(rule, entry, backlog, window, pacing, wake);
+    ForbiddenTopics forbidden =
+        entry.chosenOnFailure() == null && entry.deadLetter() == null
+            ? ForbiddenTopics.of(entry.durability(), entry.match(), System::nanoTime)
+            : ForbiddenTopics.none();
+    return new OutgoingEvents(rule, entry, backlog, window, forbidden, pacing, wake);
+  }
+
+  private static String topicOf(Item item) {
+    return item.event().topic().text();
   }
 
   private void addLive(KeptEvent event) {
@@ -100,6 +115,11 @@ public final class OutgoingEvents {
   /** Returns the outbox. Remove its events only with the methods of this class. */
   public Outbox<Item, Place> outbox() {
     return outbox;
+  }
+
+  /** Like {@link Outbox#next}, for an owner that reports {@link #forbidden} topics. */
+  public @Nullable Entry<Item> next() {
+    return detour.next();
   }
 
   /** Returns the position of a durable entry; null if it has not moved. */
@@ -126,6 +146,16 @@ public final class OutgoingEvents {
   public void confirmed(Entry<Item> item) {
     rule.counts().sent.increment();
     buffer.done(item);
+    detour.accepted(item);
+  }
+
+  /** Handles an event whose topic the broker forbids. Returns false if it must {@link #fail}. */
+  public boolean forbidden(Entry<Item> item, String reason) {
+    ForbiddenTopics.Verdict verdict = detour.refused(item, describe(item, reason));
+    if (verdict == ForbiddenTopics.Verdict.PASS_OVER) {
+      drop(item, ForbiddenTopics.CAUSE, reason);
+    }
+    return verdict != ForbiddenTopics.Verdict.WAIT;
   }
 
   /** Sends an event again after a pause. Later events wait for it. */
@@ -136,13 +166,14 @@ public final class OutgoingEvents {
   /** Gives an event up, and counts it. */
   public void drop(Entry<Item> item, LossCause cause, String reason) {
     String detail = describe(item, reason);
+    String topic = topicOf(item.message());
     buffer.drop(
         item,
         () -> {
           if (cause.isSkip()) {
             rule.counts().skip(cause, 1);
           } else {
-            rule.lost(cause, 1, detail);
+            rule.lost(cause, 1, detail, topic);
           }
         });
   }
@@ -215,11 +246,12 @@ public final class OutgoingEvents {
   // ---------------------------------------------------------------------------------- the end
 
   /**
-   * Returns whether a stalled durable entry must give its memory to those that wait. The owner then
-   * stops and closes this object, and continues with its {@link #successor}.
+   * Returns whether a durable entry must read its events again, for example because it is stalled
+   * and others wait for its memory. The owner then stops and closes this object, and continues with
+   * its {@link #successor}.
    */
   public boolean mustYield() {
-    return !isStopping && buffer.window().mustYield();
+    return !isStopping && (buffer.window().mustYield() || detour.mustReread());
   }
 
   /** Continues from the position of a durable entry that has been closed. */
@@ -228,7 +260,8 @@ public final class OutgoingEvents {
     Place position = position();
     Start start = position == null ? all.start() : new Start.After(position);
     Backlog rest = new Backlog(all.history(), all.match(), all.topic(), start);
-    return new OutgoingEvents(rule, entry, rest, buffer.window().successor(), pacing, nextWake);
+    return new OutgoingEvents(
+        rule, entry, rest, buffer.window().successor(), forbidden, pacing, nextWake);
   }
 
   /** Stops reading. The events in the outbox can still be sent. */

@@ -123,6 +123,7 @@ public record LossReports(Losses losses, InstantSource clock) implements Feature
         + latest.cause().text()
         + "; "
         + latest.cause().remedy()
+        + (latest.latestTopic() == null ? "" : ". The latest topic is " + latest.latestTopic())
         + ". This alarm ends an hour after the latest loss, even if the data is recovered";
   }
 
