@@ -56,6 +56,10 @@ final class KafkaJob implements PartnerJob {
     this.partition = new TopicPartition(cell.name(), 0);
   }
 
+  Route route() {
+    return route;
+  }
+
   @Override
   public List<String> settings() {
     List<String> settings =

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @FullTier
 class PartnerFailuresTest {
 
-  private static final Map<String, DocumentKind<?>> KINDS =
+  static final Map<String, DocumentKind<?>> KINDS =
       Schema.defaults(FeatureSettings.class).providers().stream()
           .filter(provider -> !(provider instanceof FaultyProvider))
           .flatMap(provider -> provider.kinds().stream())
