@@ -92,6 +92,18 @@ def test_a_message_that_the_router_refuses_is_a_dead_letter_before_it_is_acknowl
     shop.await_status('letters', received=1, dead_letters=1, lost=0)
 
 
+def test_a_refused_message_blocks_nothing_if_its_dead_letter_cannot_be_stored(shop, accept):
+    shop.call('history.set', 'shop', {'uri': 'mqtt_bridge.unkept.dead_letters', 'durable': False})
+    shop.load('unkept', 'played', incoming=[{'topic': 'com.unkept.', 'remote': '', 'match': 'prefix'}])
+    broker = accept('unkept').connack()
+    broker.suback()
+
+    broker.socket.sendall(Message('too long' * 200, b'1', 1).encode(5) + Message('short', b'2', 2).encode(5))
+
+    assert [broker.expect(PUBACK).body[:2] for _ in range(2)] == [b'\0\1', b'\0\2']
+    shop.await_status('unkept', received=1, dead_letters=0, lost_by_cause={'rejected': 1})
+
+
 def test_the_limits_in_connack_are_obeyed(shop, accept):
     shop.load('limits', 'played', out=OUT)
     receive_maximum_2, packets_of_100_bytes, keep_alive_3, no_retain = b'\x21\0\2', b'\x27\0\0\0\x64', b'\x13\0\3', b'\x25\0'
