@@ -2,6 +2,7 @@ package io.starling.distribution.events;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
@@ -57,6 +58,7 @@ class ErasedCopiesTest {
         TestNode.start(
             directory,
             REALMS,
+            "limits.store-per-realm=128KiB",
             "listeners.mqtt.type=mqtt",
             "listeners.mqtt.bind=127.0.0.1:0",
             "listeners.mqtt.realm=shop");
@@ -153,6 +155,22 @@ class ErasedCopiesTest {
 
     assertThat(erase("topic", "com.sold").kwargs().toString())
         .contains("dead letters of bridge centre on com.dead");
+  }
+
+  @Test
+  void aFullStoreRefusesNoErasure() {
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 1_000; i++) {
+                admin("group.add", "shop", Map.of("name", "group" + i));
+              }
+            })
+        .hasMessageContaining("store-per-realm");
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(erase("publication", publish("com.sold", "secret")).value().toString())
+          .contains("events=1");
+    }
   }
 
   private static Object failure() {

@@ -258,14 +258,17 @@ final class Proposal implements Edits, SecretStore.Writing {
     return isDeletion;
   }
 
-  /** Returns whether the change writes nothing but denials and signing keys. */
+  /** Returns whether the change writes nothing but denials, signing keys and erasures. */
   boolean onlyRestricts() {
     return users.isEmpty()
         && definitions.isEmpty()
         && entries.entrySet().stream()
             .filter(entry -> entry.getValue().bytes != null && isMetered(entry.getKey()))
             .map(Map.Entry::getKey)
-            .allMatch(key -> denials.contains(key) || key.type().equals(RealmKeys.KIND));
+            .allMatch(
+                key ->
+                    denials.contains(key)
+                        || List.of(RealmKeys.KIND, SecretStore.ERASURE).contains(key.type()));
   }
 
   boolean changesDefinitions() {

@@ -26,6 +26,9 @@ public interface SecretStore {
   /** The kind of the entries that a node keeps to itself. */
   String UNSHARED = UNARCHIVED + "unshared";
 
+  /** The kind of the entries that erase events. A full store still has room for them. */
+  String ERASURE = "event_erasure";
+
   /**
    * Something that is kept.
    *

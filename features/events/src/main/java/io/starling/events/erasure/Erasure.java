@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Erasure(long token, long publication, @Nullable Uri topic, long untilMillis) {
 
-  static final String KIND = "event_erasure";
+  static final String KIND = SecretStore.ERASURE;
 
   private static final String PUBLICATION = "publication ";
   private static final String TOPIC = "topic ";
