@@ -71,10 +71,10 @@ def calls_that_fail_for_13_seconds(ledger):
         ledger.quiet.requests.append(Request(Action.CALL, caller, second, answered=second, error='wamp.error.unavailable', callee=callee))
 
 
-def panel(commands=(0, 1, 2, 3), shows_new_value=True, online=(False, True), ended=NEVER, will_seconds=0):
+def panel(commands=(0, 1, 2, 3), shows_new_value=True, online=(False, True), ended=NEVER, online_seconds=0):
     publisher = Visit(Realm.NOISY, 'a')
     sent = [Request(Action.MQTT_MESSAGE, publisher, LOST_AT, answered=answered) for answered in (NEVER, LOST_AT + 1) * 2]
-    seen = Panel(Visit(Realm.NOISY, 'b', ended=ended), sent, list(commands), sent[1], shows_new_value, list(online), will_seconds)
+    seen = Panel(Visit(Realm.NOISY, 'b', ended=ended), sent, list(commands), sent[1], shows_new_value, list(online), online_seconds)
     return lambda ledger: ledger.noisy.panels.append(seen)
 
 
@@ -290,7 +290,7 @@ EXCUSED = {
     "a loss at the limit of the links' memory": [overload(Realm.NOISY, 12), subscriber_on_c, LINK_LOSS, heap(64)],
     'many events for many relayed sessions': [loss(Realm.NOISY), overload(Realm.NOISY, 7), relayed_subscribers(1_000)],
     'MQTT messages in order': [panel()],
-    'a will that took longer than a connection waits for it': [panel(online=(True, False), will_seconds=3)],
+    'a will after a message that has waited for it': [panel(online=(True, False), online_seconds=3)],
     'MQTT without QoS 0, with a repetition, and without the will': [panel(commands=(1, 3, 1), online=(True,))],
     'an MQTT subscriber that has lost its node': [panel(commands=(), shows_new_value=False, ended=LOST_AT)],
     "an outdated value at its node's pause": [panel(shows_new_value=False), absence(Cause.PAUSE, node='b')],

@@ -85,8 +85,8 @@ class Dashboard:
                             self._seen.shows_new_value = message.payload == 'new'
                         case 'status':
                             self._seen.shown_online.append(message.payload == 'online')
-                            if message.payload == 'offline':
-                                self._seen.will_seconds = time.monotonic() - self._moved
+                            if message.payload == 'online':
+                                self._seen.online_seconds = time.monotonic() - self._moved
         self._seen.visit.ended = time.monotonic()
 
     async def _command(self) -> None:

@@ -124,8 +124,8 @@ class Panel:
     shows_new_value: bool = False
     shown_online: list[bool] = dataclasses.field(default_factory=list)
     """A device's will is False, and the first message of its next connection is True."""
-    will_seconds: float = 0
-    """From the start of the device's move to the arrival of its will."""
+    online_seconds: float = 0
+    """From the start of the device's move to the arrival of its next connection's first message."""
 
     @property
     def missing_commands(self) -> list[Request]:

@@ -96,7 +96,7 @@ def mqtt_keeps_its_order(ledger: Ledger) -> Iterator[Breach]:
         change = panel.change if panel.is_outdated and panel.visit.ended == NEVER else None
         if change and not causes.is_affected(ledger, FAILURES, change.visit.nodes | panel.visit.nodes, change.sent, change.answered):
             yield Breach('a new persistent subscription kept an outdated retained value', change.sent)
-        if (True, False) in itertools.pairwise(panel.shown_online) and panel.will_seconds < WILL_WAIT_SECONDS:
+        if (True, False) in itertools.pairwise(panel.shown_online) and panel.online_seconds < WILL_WAIT_SECONDS:
             yield Breach("a will arrived after a message from its client's next connection")
 
 
