@@ -55,22 +55,24 @@ final class UsableRuns {
    * Returns whether only a missing member may have the first events of a sequence. A replica can
    * start at any number. It reports that it started late, unless it has no record of its start.
    * Without that report, the earlier events count as evicted, unless all of their replicas can be
-   * missing.
+   * missing and none proves the eviction.
    */
   private static boolean mayStartEarlier(Collection<DiskRun> runs, boolean canAllBeMissing) {
-    if (runs.stream()
-        .anyMatch(run -> run.provesEviction() || run.from() == 1 || run.previous() != null)) {
+    if (runs.stream().anyMatch(run -> run.isOwn() || run.from() == 1 || run.previous() != null)) {
       return false;
     }
+    List<DiskRun> lateRuns =
+        runs.stream().filter(run -> run.source() == Source.LATE_REPLICA).toList();
+    if (lateRuns.isEmpty()) {
+      return canAllBeMissing && runs.stream().noneMatch(DiskRun::provesEviction);
+    }
     return canAllBeMissing
-        || runs.stream()
-            .filter(run -> run.source() == Source.LATE_REPLICA)
-            .anyMatch(late -> runs.stream().noneMatch(other -> precedes(other, late)));
+        || lateRuns.stream().anyMatch(late -> runs.stream().noneMatch(it -> precedes(it, late)));
   }
 
   /** A replica that has evicted all of its events still shows where they ended. */
   private static boolean precedes(DiskRun other, DiskRun late) {
     return other.from() < late.from()
-        || (other.source() == Source.REPLICA && other.last() == late.from() - 1);
+        || (other.source() != Source.LATE_REPLICA && other.last() == late.from() - 1);
   }
 }

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
+import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.testing.FullTier;
@@ -14,6 +18,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
@@ -52,7 +57,11 @@ class ScrubbingTest {
   void publish() {
     owner = new CopiedNode(cluster, folder, SETTINGS);
     holder = new CopiedNode(cluster, folder, SETTINGS);
-    for (long first = 1; first < ALL.size(); first += 200) {
+    publishFrom(1);
+  }
+
+  private void publishFrom(long start) {
+    for (long first = start; first < start + ALL.size(); first += 200) {
       owner.publish(first, first + 199);
       assertThat(owner.published()).isEmpty();
     }
@@ -71,9 +80,9 @@ class ScrubbingTest {
   private Path oldestSegment(CopiedNode node) throws IOException {
     try (Stream<Path> files = Files.walk(folder.resolve(node.name()))) {
       return files
-          .filter(file -> file.endsWith("log-00000000000000000001"))
+          .filter(file -> file.getFileName().toString().matches("log-[0-9]+"))
           .filter(file -> file.toFile().length() > 1_000)
-          .findFirst()
+          .min(Comparator.comparing(Path::getFileName))
           .orElseThrow();
     }
   }
@@ -121,6 +130,26 @@ class ScrubbingTest {
     holder.leave();
     owner.restart();
     assertThat(owner.followed()).isEqualTo(ALL);
+  }
+
+  @Test
+  @Execution(CONCURRENT)
+  void aReplacementDoesNotLetReadersSkipTheEventsBeforeALateReplica() throws IOException {
+    EventPage first = pageAfter(Place.START, holder, 0);
+    Place paused = first.start().after(first.events().getFirst());
+    CopiedNode late = new CopiedNode(cluster, folder, SETTINGS);
+    holder.leave();
+    publishFrom(ALL.size() + 1);
+    flipBit(late, 10_000);
+    soon().untilAsserted(() -> assertThat(late.followed()).hasSameSizeAs(ALL));
+
+    assertThat(List.of(paused, Place.START))
+        .allSatisfy(position -> assertThat(pageAfter(position, late, 1).events().size()).isZero());
+  }
+
+  private static EventPage pageAfter(Place position, CopiedNode node, int missingMembers) {
+    PageRequest request = new PageRequest(position.in(SETTINGS), 1 << 20);
+    return ((NumberedHistory) node.history()).next(request, List.of(), missingMembers);
   }
 
   @Test

@@ -112,8 +112,9 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed, bool
       return !run.isOwn() && run.to() < run.from();
     }
 
+    /** A replica that starts after the next event may only replace damaged events. */
     private static boolean rulesOutEarlier(EventRun log, EventRun next) {
-      return log.isOwn() || (log.provesEviction() && log.from() >= next.from());
+      return log.isOwn() || (log.provesEviction() && log.from() == next.from());
     }
 
     /** Adds the events of a sequence. */
