@@ -97,6 +97,7 @@ public final class NodeMemory {
   private final AtomicLong total = new AtomicLong();
   private long sizes;
   private volatile long capacity;
+  private volatile boolean isShort;
 
   /** Creates the accounts for a heap of this many bytes. */
   public NodeMemory(long heap) {
@@ -124,6 +125,15 @@ public final class NodeMemory {
   /** Returns the size of the heap, in bytes. */
   public long heap() {
     return heap;
+  }
+
+  /** Returns whether the heap is so full that the node refuses new sessions. */
+  public boolean isShort() {
+    return isShort;
+  }
+
+  public void setShort(boolean isLowOnMemory) {
+    isShort = isLowOnMemory;
   }
 
   /** Adds a pool that, unlike one from {@link #addPool}, never enlarges the total. */

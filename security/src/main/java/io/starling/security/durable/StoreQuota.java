@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses changes that would make the store use more memory than {@link StoreLimits} allow.
+ * Refuses changes that would make the store use more memory than {@link StoreLimits} allow, or than
+ * the heap can spare.
  *
  * <p>The quota refuses only growth that a client asks for: changes made by a session, and entries
  * that expire, such as refresh tokens. The configuration, the node's own progress records and
@@ -32,6 +33,13 @@ public final class StoreQuota {
   /** Changes that take access away can exceed a limit, by more than entries that expire can. */
   private static final int RESTRICTIONS_PERCENT = 150;
 
+  /** While the heap is short, lasting entries can take this part of it, to allow small changes. */
+  private static final int SHORTAGE_PART = 64;
+
+  private static final String LOW_ON_MEMORY =
+      "the node is low on memory, and stores no new object; try again later, delete what you do"
+          + " not need, or raise the heap size";
+
   private static final int WARNING_PERCENT = 90;
   private static final int SMALL_CHANGE_BYTES = 16 << 10;
 
@@ -42,6 +50,9 @@ public final class StoreQuota {
   private final StoreLimits limits;
   private final StoreUsage usage;
   private final NodeMemory.Pool pool;
+
+  /** The bytes that lasting entries can reach during the current shortage of the heap. */
+  private volatile long shortageLimit = Long.MAX_VALUE;
 
   StoreQuota(Store store, StoreLimits limits, NodeMemory node) {
     this.node = node;
@@ -70,7 +81,11 @@ public final class StoreQuota {
    */
   void checkAfter(Map<String, Long> earlier, Proposal proposal, Transaction transaction) {
     Map<String, Size> growth = growth(proposal, transaction);
-    int percent = proposal.onlyRestricts() ? RESTRICTIONS_PERCENT : 100;
+    boolean onlyRestricts = proposal.onlyRestricts();
+    if (!onlyRestricts) {
+      checkHeap(growth.values().stream().reduce(Size.ZERO, Size::plus));
+    }
+    int percent = onlyRestricts ? RESTRICTIONS_PERCENT : 100;
     if (refusal(earlier, growth, percent) != null) {
       usage.recountTombstones();
       String refusal = refusal(earlier, growth, percent);
@@ -81,8 +96,22 @@ public final class StoreQuota {
     growth.forEach((realm, size) -> earlier.merge(realm, size.bytes(), Long::sum));
   }
 
+  private void checkHeap(Size growth) {
+    long used = usage.total().lasting();
+    shortageLimit =
+        node.isShort()
+            ? Math.min(shortageLimit, used + node.heap() / SHORTAGE_PART)
+            : Long.MAX_VALUE;
+    if (growth.lasting() > 0 && used + growth.lasting() > shortageLimit) {
+      throw new QuotaExceeded(LOW_ON_MEMORY);
+    }
+  }
+
   /** Checks the numbers of realms and histories after a session's change. */
   void checkCounts(SecurityDirectory before, SecurityDirectory after) {
+    if (node.isShort() && after.realms().size() > before.realms().size()) {
+      throw new QuotaExceeded(LOW_ON_MEMORY);
+    }
     long realmsMax = node.heap() / 2 / REALM_BYTES;
     if (after.realms().size() > Math.max(realmsMax, before.realms().size())) {
       throw new QuotaExceeded(

@@ -43,6 +43,11 @@ final class StoreUsage implements Listener {
       return new Size(bytes, 0, bytes);
     }
 
+    /** Returns the part that does not expire. */
+    long lasting() {
+      return bytes - expiring;
+    }
+
     Size plus(Size other) {
       return new Size(
           bytes + other.bytes, expiring + other.expiring, tombstones + other.tombstones);

@@ -143,6 +143,30 @@ class StoreQuotaTest {
     assertThatThrownBy(() -> addGrants(Grant.Effect.DENY, 1_000)).isInstanceOf(QuotaExceeded.class);
   }
 
+  @Test
+  void aShortHeapTakesRestrictionsAndTicketsButLittleElse() {
+    NodeMemory small = new NodeMemory(3 << 20);
+    durable.limit(new StoreLimits(1 << 20, 1 << 20, new HistoryLimits(10, 10)), small);
+    RealmKeys keys =
+        new RealmKeys(new DurableSecrets(durable), Duration.ofDays(1), Clock.systemUTC());
+    RealmContent another = RealmContent.empty(RealmDefinition.of(Uri.of("com.new")));
+    small.setShort(true);
+
+    addUsers(SHOP, 1);
+    assertThatThrownBy(() -> addUsers(HOME, 10)).hasMessageContaining("low on memory");
+    addGrants(Grant.Effect.DENY, 100);
+    Changer.as(1, () -> keys.rotate(SHOP));
+    Changer.as(1, () -> put("ticket", "t", "{}", Instant.now().plusSeconds(60)));
+    inSession(draft -> draft.putUser(SHOP, user("user0", NOTE).withEnabled(false)));
+    inSession(draft -> draft.removeUser(SHOP, "user0"));
+
+    small.setShort(false);
+    addUsers(HOME, 10);
+    small.setShort(true);
+    assertThatThrownBy(() -> inSession(draft -> draft.merge(another)))
+        .hasMessageContaining("low on memory");
+  }
+
   private void addGrants(Grant.Effect effect, int count) {
     for (int i = 0; i < count; i++) {
       Grant grant = grant(effect, i);

@@ -56,6 +56,7 @@ public final class ResourceMonitor implements AutoCloseable {
   /** Sessions are closed only when closing other connections would not help. */
   private static void relieve(
       Stage stage, Uri administration, Router router, ConnectionMemory connections) {
+    router.nodeMemory().setShort(stage != Stage.NONE);
     boolean sparesSessions = connections.setHeapFull(stage == Stage.CLOSE_HEAVIEST);
     router.relieve(
         new MemoryPressure(
