@@ -97,15 +97,15 @@ class Member(AdministeredNode):
             return str(response[2]['authid'] if response[0] == wire.WELCOME else f'refused with {response[2]}')
 
     def validation_warnings(self) -> object:
-        """Loads the validation rule again, for which an old node asks all nodes whether they validate."""
+        """Loads the validation rule again, and returns the warnings."""
         with administrator(self) as session:
             return session.expect(wire.RESULT, session.call('starling.validation.load', [SHOP, VALIDATION]), deadline=DEADLINE)[4:]
 
     def export(self, realm: object) -> object:
-        """Returns a realm's document, with the default age of its durable histories, which only some versions show."""
+        """Returns a realm's document, without its providers' callback URLs, whose paths the old version hides."""
         document = self.call('realm.export', realm)
-        for history in document.get('event_history', []):
-            history.setdefault('time', '7d')
+        for provider in document.get('openid_providers', []):
+            del provider['redirect_uri']
         return document
 
     def resume(self, client_id: str) -> Any:
