@@ -373,7 +373,7 @@ class ApiOperationsTest {
         .asString()
         .contains("versions");
     assertThat(admin.tells("GET", "/api_specs/cup/info", null))
-        .isEqualTo("200 {\"id\":\"cup\",\"realm_uri\":\"com.market\"}");
+        .isEqualTo("200 {\"id\":\"cup\",\"realm_uri\":\"com.market\",\"confined\":true}");
     assertThat(api.told("GET", "/cup", "")).isEqualTo("204");
     assertThat(admin.tells("DELETE", "/api_specs/cup", null)).isEqualTo("204");
     assertThat(admin.tells("GET", "/api_specs/cup", null)).startsWith("404 ");
