@@ -7,6 +7,7 @@ import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.CreatorRights;
 import io.starling.events.consumer.definition.Definition;
 import io.starling.events.consumer.definition.Definition.Creator;
+import io.starling.events.consumer.definition.Definition.Protection;
 import io.starling.events.consumer.progress.Acknowledged;
 import io.starling.events.consumer.progress.Letters;
 import io.starling.events.consumer.progress.Missed;
@@ -114,6 +115,10 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     Document<Definition> stored = edit.before();
     Definition next = stored == null ? created(edit) : edited(edit, stored.content());
     check(edit, next.document(), starts);
+    boolean isUnchanged = stored != null && stored.content().equals(next);
+    if (!isUnchanged && assignsUser(edit)) {
+      next = next.withProtection(Protection.ASSIGNED);
+    }
     CreatorRights rights = rightsOf(edit, next);
     boolean mayWait = edit.call() == null || next.creator().kind() == Creator.Kind.REMOVED;
     String refusal = mayWait ? null : rights.refusal();
@@ -121,9 +126,10 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       throw new AdminException(AdminException.NOT_AUTHORIZED, refusal);
     }
     // Loading an unchanged consumer locks out no callers, unless an exact grant asks for that.
-    boolean isUnchanged = stored != null && stored.content().equals(next);
-    if (mayProtect(edit, rights) && (!isUnchanged || rights.hasExactRegisterGrant())) {
-      next = next.withProtection(true);
+    if (!next.protects()
+        && mayProtect(edit, rights)
+        && (!isUnchanged || rights.hasExactRegisterGrant())) {
+      next = next.withProtection(Protection.CLAIMED);
     }
     warnAboutProtection(edit, next);
     Uri earlierTopic = stored == null ? null : stored.content().document().deadLetter();
@@ -149,8 +155,22 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
   }
 
   private boolean mayProtect(Edit<Definition> edit, CreatorRights creator) {
+    return isByAdministrator(edit) || creator.mayProtect();
+  }
+
+  private boolean isByAdministrator(Edit<Definition> edit) {
     AdminCall call = edit.call();
-    return call == null || access.isAdministrator(call) || creator.mayProtect();
+    return call == null || access.isAdministrator(call);
+  }
+
+  /** An edit does not release a consumer against which another one protects the procedure. */
+  private boolean assignsUser(Edit<Definition> edit) {
+    Document<Definition> stored = edit.before();
+    return isByAdministrator(edit)
+        && edit.document().content().runsAsUser()
+        && (stored == null
+            || stored.content().isAssigned()
+            || consumers.definitions().rivalOf(stored.content()) == null);
   }
 
   private CreatorRights rightsOf(Edit<Definition> edit, Definition consumer) {
@@ -216,7 +236,9 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
         before
             .withDocument(document.with(Map.of("start", before.document().start())))
             .withProtection(
-                before.protects() && document.procedure().equals(before.document().procedure()));
+                document.procedure().equals(before.document().procedure())
+                    ? before.protection()
+                    : Protection.NONE);
     Definition editor = created(edit);
     boolean keepsCreator =
         (call == null || (access.isFromMaster(call) && !call.flagKeyword(TAKE_OVER)))
@@ -279,7 +301,9 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       return; // Such a service checks its callers itself.
     }
     String rival = consumers.definitions().rivalOf(saved);
-    if (saved.protects() && rival != null) {
+    if (saved.protects()
+        && rival != null
+        && !consumers.definitions().isAssigned(saved.realm(), rival)) {
       edit.warn(
           "consumer "
               + rival

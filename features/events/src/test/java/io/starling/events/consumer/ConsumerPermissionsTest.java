@@ -22,6 +22,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer can do what its creator can do, and no more. */
 @Timeout(90)
@@ -154,6 +156,41 @@ class ConsumerPermissionsTest {
 
     await().until(() -> processed.contains(1L));
     assertThat(SmallNode.outcome(shop.join(), PROCEDURE, 2)).contains("not_authorized");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAdministratorsConsumersOfSeveralUsersShareAProcedure(boolean isOneFile) {
+    List<?> both = List.of(billing("run_as", "eve"), billing("name", "second", "run_as", "ann"));
+    for (Object file : isOneFile ? List.of(both) : both) {
+      assertThat(call(shop.root(), "load", file).kwargs()).doesNotContainKey("warnings");
+    }
+    call(shop.root(), "load", both);
+    call(shop.joinAs("eve"), "create", billing("timeout", "5s"));
+    List<Object> processed = shop.work();
+    shop.history.publish(1L, Map.of());
+
+    await().untilAsserted(() -> assertThat(processed).containsExactly(1L, 1L));
+    assertThat(SmallNode.outcome(shop.joinAs("eve"), PROCEDURE, 2)).contains("not_authorized");
+  }
+
+  @Test
+  void aUserCannotPointAnAdministratorsConsumerAtAnotherProtectedProcedure() {
+    shop.create();
+    call(shop.root(), "load", billing("name", "own", "run_as", "eve", "procedure", "com.eve.work"));
+
+    assertThatThrownBy(() -> call(shop.joinAs("eve"), "create", billing("name", "own")))
+        .hasMessageContaining("consumer billing protects");
+  }
+
+  @Test
+  void anAdministratorsEditDoesNotReleaseAConsumerThatProtectionHasStopped() {
+    call(shop.joinAs("eve"), "create", billing("name", "forger"));
+    shop.create();
+
+    Object edited = billing("name", "forger", "run_as", "eve", "timeout", "5s");
+    assertThatThrownBy(() -> call(shop.root(), "load", edited))
+        .hasMessageContaining("consumer billing protects");
   }
 
   @Test

@@ -197,6 +197,7 @@ public final class CreatorRights {
   private @Nullable String missingExactGrant(Realm realm, Uri procedure) {
     String rival = definitions.rivalOf(definition);
     if (rival == null
+        || definition.isAssigned()
         || grants.allowEverything()
         || ByName.isCallGranted(realm, rights, procedure)) {
       return null;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param document its settings
  * @param creator whose permissions it has
  * @param role the groups with which the creator acts, separated by commas, or {@link #ALL_ROLES}
- * @param protects whether others need an exact grant to call its procedure
+ * @param protection whether others need an exact grant to call its procedure
  * @param made changes with each seek; progress that was saved under another number is ignored
  * @param position what the document's {@code start} meant when it was set; null if not resolved
  * @param pause whether it waits to be resumed
@@ -37,7 +37,7 @@ public record Definition(
     ConsumerDocument document,
     Creator creator,
     String role,
-    boolean protects,
+    Protection protection,
     long made,
     @Nullable Place position,
     Pause pause,
@@ -67,6 +67,15 @@ public record Definition(
     }
   }
 
+  /** Whether a consumer protects its procedure against forged events. */
+  public enum Protection {
+    NONE,
+    /** It does, but other creators' consumers can protect the procedure against it. */
+    CLAIMED,
+    /** It does, and an administrator has chosen its user, so no other consumer stops it. */
+    ASSIGNED
+  }
+
   /** Who has paused a consumer. */
   public enum Pause {
     NONE,
@@ -78,7 +87,7 @@ public record Definition(
   public static Definition declared(Uri realm, ConsumerDocument document) {
     Creator file = new Creator(Creator.Kind.ADMINISTRATOR, "configuration");
     return new Definition(
-        realm, document, file, ALL_ROLES, false, 0, null, Pause.NONE, Place.START);
+        realm, document, file, ALL_ROLES, Protection.NONE, 0, null, Pause.NONE, Place.START);
   }
 
   /** Returns whether the consumer has, or had, the permissions of one of the realm's users. */
@@ -142,6 +151,14 @@ public record Definition(
     return place == null ? null : Acknowledged.upTo(place);
   }
 
+  public boolean protects() {
+    return protection != Protection.NONE;
+  }
+
+  public boolean isAssigned() {
+    return protection == Protection.ASSIGNED;
+  }
+
   public boolean isPaused() {
     return pause != Pause.NONE;
   }
@@ -152,39 +169,40 @@ public record Definition(
 
   public Definition withPause(Pause paused) {
     return new Definition(
-        realm, document, creator, role, protects, made, position, paused, lettersStart);
+        realm, document, creator, role, protection, made, position, paused, lettersStart);
   }
 
   public Definition withDocument(ConsumerDocument other) {
     return new Definition(
-        realm, other, creator, role, protects, made, position, pause, lettersStart);
+        realm, other, creator, role, protection, made, position, pause, lettersStart);
   }
 
   public Definition withCreator(Creator other, String otherRole) {
+    Protection kept = isAssigned() && !other.equals(creator) ? Protection.CLAIMED : protection;
     return new Definition(
-        realm, document, other, otherRole, protects, made, position, pause, lettersStart);
+        realm, document, other, otherRole, kept, made, position, pause, lettersStart);
   }
 
-  public Definition withProtection(boolean isOn) {
+  public Definition withProtection(Protection other) {
     return new Definition(
-        realm, document, creator, role, isOn, made, position, pause, lettersStart);
+        realm, document, creator, role, other, made, position, pause, lettersStart);
   }
 
   public Definition withLettersStart(Place other) {
-    return new Definition(realm, document, creator, role, protects, made, position, pause, other);
+    return new Definition(realm, document, creator, role, protection, made, position, pause, other);
   }
 
   /** Returns a new consumer from a file. Its progress is valid for every node's copy of it. */
   public Definition declaredAt(@Nullable Place first) {
     return new Definition(
-        realm, document, creator, role, protects, MADE_BY_FILE, first, pause, lettersStart);
+        realm, document, creator, role, protection, MADE_BY_FILE, first, pause, lettersStart);
   }
 
   /** Returns the consumer at a new position, without its earlier progress. */
   public Definition restartedAt(@Nullable Place other) {
     long otherMade = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     return new Definition(
-        realm, document, creator, role, protects, otherMade, other, pause, lettersStart);
+        realm, document, creator, role, protection, otherMade, other, pause, lettersStart);
   }
 
   /** Returns the same, when its creator is removed. */
@@ -204,7 +222,10 @@ public record Definition(
     form.put("creator", creator.name());
     form.put("creator_kind", creator.kind().name());
     form.put("creator_role", role);
-    form.put("protects", protects);
+    form.put("protects", protects());
+    if (isAssigned()) {
+      form.put("assigned", true);
+    }
     form.put("made", made);
     form.put("paused", isPaused());
     form.put("paused_by_worker", pause == Pause.BY_WORKER);
@@ -236,13 +257,20 @@ public record Definition(
             Creator.Kind.valueOf(String.valueOf(kept.get("creator_kind"))),
             String.valueOf(kept.get("creator"))),
         kept.get("creator_role") instanceof String role ? role : ALL_ROLES,
-        !Boolean.FALSE.equals(kept.get("protects")),
+        readProtection(kept),
         (Long) Objects.requireNonNull(kept.get("made")),
         position,
         readPause(kept),
         kept.get("letters_start") instanceof String text
             ? Objects.requireNonNullElse(Place.of(text), Place.START)
             : Place.START);
+  }
+
+  private static Protection readProtection(Map<?, ?> kept) {
+    if (Boolean.FALSE.equals(kept.get("protects"))) {
+      return Protection.NONE;
+    }
+    return Boolean.TRUE.equals(kept.get("assigned")) ? Protection.ASSIGNED : Protection.CLAIMED;
   }
 
   private static Pause readPause(Map<?, ?> kept) {
