@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cli.testing.CommandRun;
 import io.starling.distribution.cli.AllCommands;
+import io.starling.node.testing.Commands;
+import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +40,21 @@ class DecidingGrantCheckTest {
             CommandRun.of(AllCommands.SET, "config", "check", file));
     assertThat(runs).allMatch(run -> run.code() == ExitCode.DONE);
     return runs.stream().map(run -> run.out() + run.err()).toList();
+  }
+
+  @Test
+  void theDoctorAcceptsAnAuthorizerThatAConnectorProvides() throws IOException {
+    String realms = "realms: [{uri: shop, " + AUTHORIZER + "}]";
+    String connector =
+        "# YAML\n{name: c, base_url: 'http://127.0.0.1:1', procedures: [{uri: app.decide}]}";
+    String allow = "outbound.allow=[127.0.0.1/32]";
+    try (TestNode node = TestNode.start(directory, realms, allow)) {
+      assertThat(Commands.on(AllCommands.SET, node, directory, "doctor")).startsWith("1 ");
+      node.administrator().call("starling.connector.load", "shop", connector).join();
+    }
+    try (TestNode node = TestNode.start(directory, realms, allow)) {
+      assertThat(Commands.on(AllCommands.SET, node, directory, "doctor")).startsWith("0 ");
+    }
   }
 
   @ParameterizedTest

@@ -384,8 +384,8 @@ public final class Router {
    */
   public boolean isRegistered(Uri realm, Uri procedure) {
     Realm present = realms.get(realm);
-    return present != null
-        && (present.isRegistered(procedure) || services.find(realm, procedure) != null);
+    return (present != null && present.isRegistered(procedure))
+        || services.find(realm, procedure) != null;
   }
 
   /** Like {@link #isRegistered}, but ignores detached and draining sessions. */

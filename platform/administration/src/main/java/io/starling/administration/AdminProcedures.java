@@ -20,10 +20,12 @@ import io.starling.security.authorization.ProtectedProcedures;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.IneffectiveLogins;
+import io.starling.security.directory.MissingRegisterGrants;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentException;
 import io.starling.security.durable.QuotaExceeded;
+import io.starling.security.model.DecidingProcedure;
 import io.starling.security.model.Permission;
 import io.starling.security.ticket.Tickets;
 import io.starling.store.StoreException;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -106,6 +109,7 @@ public final class AdminProcedures implements Services {
   private volatile BooleanSupplier awaitHolders = () -> true;
   private volatile BooleanSupplier hasJoined = () -> true;
   private volatile Supplier<List<String>> absentNodes = List::of;
+  private volatile BiPredicate<Uri, Uri> isRegistered = (_, _) -> false;
   private volatile @Nullable ExternalUsers externals;
   private @Nullable TraceProcedures traces;
 
@@ -163,6 +167,11 @@ public final class AdminProcedures implements Services {
     skips = skipped;
   }
 
+  /** Tells {@code doctor} whether a procedure of a realm has a callee. */
+  public void findCalleesWith(BiPredicate<Uri, Uri> hasCallee) {
+    isRegistered = hasCallee;
+  }
+
   /** Answers a change only when the losses that it has counted are on disk too. */
   public void saveLossesWith(Runnable save) {
     saveLosses = save;
@@ -188,6 +197,15 @@ public final class AdminProcedures implements Services {
       IneffectiveLogins.in(realm).forEach(warning -> call.warn(realm + ": " + warning));
     }
     List<String> all = new ArrayList<>(Findings.of(directory));
+    for (DecidingProcedure procedure : MissingRegisterGrants.in(directory)) {
+      String finding = procedure.realm() + ": " + MissingRegisterGrants.describe(procedure);
+      // Its callee needs no grant, or is still connected to a node of an earlier release.
+      if (isRegistered.test(procedure.realm(), procedure.uri())) {
+        call.warn(finding);
+      } else {
+        all.add(finding);
+      }
+    }
     all.addAll(context.changes().overruled());
     return all;
   }

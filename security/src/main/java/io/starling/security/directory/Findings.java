@@ -33,14 +33,12 @@ public final class Findings {
     this.realm = realm;
   }
 
-  /** Lists them in the order of the realms, and then the {@link MissingRegisterGrants}. */
+  /** Lists them, one sentence each, in the order of the realms. */
   public static List<String> of(SecurityDirectory directory) {
     List<String> all = new ArrayList<>();
     directory.realms().stream()
         .sorted(Comparator.comparing(realm -> realm.uri().text()))
         .forEach(realm -> all.addAll(in(realm, directory::realm).sentences));
-    MissingRegisterGrants.among(directory.realms(), directory::realm)
-        .forEach(it -> all.add(it.realm() + ": " + MissingRegisterGrants.describe(it)));
     return all;
   }
 

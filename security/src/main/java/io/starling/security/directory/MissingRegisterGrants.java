@@ -32,7 +32,12 @@ public final class MissingRegisterGrants {
     return among(realms.values(), realms::get);
   }
 
-  static List<DecidingProcedure> among(
+  /** Searches all realms. */
+  public static List<DecidingProcedure> in(SecurityDirectory directory) {
+    return among(directory.realms(), directory::realm);
+  }
+
+  private static List<DecidingProcedure> among(
       Collection<Realm> realms, Function<Uri, @Nullable Realm> byUri) {
     return realms.stream()
         .filter(Realm::allowsConnections)
@@ -57,7 +62,8 @@ public final class MissingRegisterGrants {
   public static String describe(DecidingProcedure procedure) {
     return "no client may register a dynamic authenticator or authorizer in "
         + procedure.realm()
-        + "; give its backend a wamp.register grant on the exact URI "
+        + "; unless a bridge, connector or tool server provides it, give its backend a"
+        + " wamp.register grant on the exact URI "
         + procedure.uri();
   }
 }

@@ -103,6 +103,7 @@ public record ListenerStage(Router router, NettyTransport transport, OpenListene
     router.reportTo(feed);
     storage.logins().authenticator().reportTo(feed);
     administration.follow(router);
+    administration.procedures().findCalleesWith(router::isRegistered);
     router.logSlowCalls(storage.configuration().log().slowCalls());
     router.measure(storage.configuration().metrics().procedures());
     storage.logins().serve(router, extensions.get(CookieLogins.class, CookieLogins.NONE));
