@@ -18,6 +18,10 @@ final class EvictionRule {
 
   private static final int UNREAD = 3;
 
+  /** Their examples must read the history, or the rule would check nothing. */
+  private static final List<String> READING_KINDS =
+      List.of("consumer", "bridge", "rabbitmq", "mqtt_bridge");
+
   private final Member node;
 
   /** Has the realm with a limit of one event. */
@@ -38,13 +42,18 @@ final class EvictionRule {
       List<HistoryReader> readers =
           rule.node.feature(example.provider()).historyReaders(Uri.of(Site.REALM));
       if (readers.isEmpty()) {
+        assertThat(example.kind().name()).as("a kind without readers").isNotIn(READING_KINDS);
         rule.set(1, false).orFail();
       } else {
         publishFor(readers.getFirst(), example.site());
         rule.checkBacklogOf(readers.getFirst());
       }
     } finally {
-      rule.set(null, true).orFail();
+      Map<String, Object> original = history(null);
+      original.put("size", "1MiB");
+      Member.call(
+              rule.node.root(), "history.set", List.of(Site.REALM, original), Map.of("force", true))
+          .orFail();
     }
   }
 
@@ -77,10 +86,10 @@ final class EvictionRule {
         node.root(), "history.set", List.of(Site.REALM, history(events)), Map.of("force", force));
   }
 
-  /** Null lifts the limit. */
+  /** Null lifts the limit. Bridges and rules are durable by default only in a large history. */
   private static Map<String, Object> history(Integer events) {
     Map<String, Object> history =
-        new HashMap<>(Map.of("uri", "com.", "match", "prefix", "durable", true, "size", "1MiB"));
+        new HashMap<>(Map.of("uri", "com.", "match", "prefix", "durable", true, "size", "1GiB"));
     history.put("events", events);
     return history;
   }
