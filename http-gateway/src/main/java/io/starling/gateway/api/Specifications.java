@@ -220,7 +220,8 @@ final class Specifications implements DocumentHandler<Specification> {
       boolean isShared =
           owner != null
               && !owner.equals(api.realm())
-              && !List.of(owner, api.realm()).contains(context.masterRealm());
+              && !List.of(owner, api.realm()).contains(context.masterRealm())
+              && HostOwners.namesake(host, List.of(owner, api.realm())).isEmpty();
       if (isShared) {
         edit.warn(
             "the host "

@@ -6,12 +6,9 @@ import io.starling.gateway.specification.Specification;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.Edit;
 import io.starling.wamp.uri.Uri;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +53,10 @@ final class TenantBounds {
   }
 
   private @Nullable String hostFault(String host) {
-    Uri owner = owners.isNamed(host) ? owners.ownerOf(host) : namesake(host).orElse(null);
+    Uri owner =
+        owners.isNamed(host)
+            ? owners.ownerOf(host)
+            : HostOwners.namesake(host, realms).orElse(null);
     if (owner != null) {
       return owner.equals(tenant)
           ? null
@@ -70,20 +70,6 @@ final class TenantBounds {
     return displaces
         ? "other realms may be using the host " + host + MASTER_ONLY + "load its first API"
         : null;
-  }
-
-  /** Returns the realm whose URI comes first among a host's subdomains. */
-  private Optional<Uri> namesake(String host) {
-    int domain = host.lastIndexOf('.', host.lastIndexOf('.') - 1);
-    String subdomains = "." + host.substring(0, domain + 1);
-    Comparator<Uri> byPosition = Comparator.comparing(realm -> subdomains.indexOf(labels(realm)));
-    return realms.stream()
-        .filter(realm -> subdomains.contains(labels(realm)))
-        .min(byPosition.thenComparing(realm -> -realm.text().length()));
-  }
-
-  private static String labels(Uri realm) {
-    return "." + realm.text().toLowerCase(Locale.ROOT) + ".";
   }
 
   private Stream<String> pathFaults(Specification api, String host, List<PathPattern> before) {
@@ -114,7 +100,7 @@ final class TenantBounds {
 
   /** A tenant that names an unclaimed host may only have named the host that all realms use. */
   private BasePaths basesOn(String host) {
-    boolean isOwn = namesake(host).filter(tenant::equals).isPresent();
+    boolean isOwn = HostOwners.namesake(host, realms).filter(tenant::equals).isPresent();
     boolean isShared = host.equals(PathTable.ANY_HOST) || owners.shared().anyMatch(host::equals);
     return new BasePaths(
         tenant,

@@ -164,6 +164,21 @@ class TenantHostsTest {
   }
 
   @Test
+  void aHostWithARealmsNameIsNotSharedBecauseAnotherRealmHasAnApiThere() throws IOException {
+    String host = "acme.example.com";
+    loads(acme, api("acme", OWN_HOST, "/api", "/orders"));
+    String answer = tries(master, api("hooli", host, "/auth", "/login"));
+    loads(globex, api("globex", NO_HOST, "/sign-in", "/now"));
+
+    assertThat(at(host, "/sign-in/now")).isEqualTo(NOBODY);
+    assertThat(tries(globex, api("globex", host, "/b", "/x"))).contains("belongs to another");
+    assertThat(answer).startsWith("done").doesNotContain("all realms can use it");
+    loads(hooli, api("hooli", host, "/auth", "/logout"));
+    assertThat(at(host, "/auth/logout")).isEqualTo("hooli");
+    loads(acme, api("acme", OWN_HOST, "/more", "/orders"));
+  }
+
+  @Test
   void aTenantCannotTakeAHostBeforeTheRealmWhoseNameItHas() {
     assertThat(tries(globex, api("globex", "www.acme.example.com", "/login", "/now")))
         .contains("the host www.acme.example.com belongs to another realm");
