@@ -284,8 +284,8 @@ public final class StreamLink extends ReadingLink {
     }
   }
 
-  /** Queues one message of a {@linkplain StreamProtocol#isText text protocol}. */
-  public void sendText(byte[] utf8) {
+  /** Queues the parts of one message of a {@linkplain StreamProtocol#isText text protocol}. */
+  public void sendText(byte[]... utf8) {
     if (isOpen()) {
       framing().append(WebSocketDecoder.TEXT, Unpooled.wrappedBuffer(utf8));
     }

@@ -8,6 +8,7 @@ import io.starling.kit.delivery.DeliveryWindow;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
 import io.starling.kit.work.RealmWorkers;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
 import io.starling.wamp.uri.Uri;
 import java.util.Set;
@@ -28,6 +29,7 @@ public final class Endpoint {
   private final Subject subject;
   private final Schema schema;
   private final Counts counts;
+  private final SharedResponses responses;
   private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
   private final AtomicLong unexecutedBytes = new AtomicLong();
   private volatile boolean isRetired;
@@ -39,6 +41,11 @@ public final class Endpoint {
     this.subject = subject;
     this.schema = schema;
     this.counts = counts;
+    MemoryBudget budget = gateway.messaging().budget();
+    this.responses =
+        new SharedResponses(
+            budget.account(subject.realm(), MemoryHolder.REQUESTS),
+            budget.limit(MemoryHolder.REQUESTS) / 16);
   }
 
   /** Returns the node's settings and services. */
@@ -54,6 +61,11 @@ public final class Endpoint {
   /** Returns the schema's counts on this node. */
   public Counts counts() {
     return counts;
+  }
+
+  /** Returns the responses that the schema's subscribers share. */
+  public SharedResponses responses() {
+    return responses;
   }
 
   /** Counts events that subscribers did not receive. */

@@ -58,6 +58,7 @@ public final class Execution implements Operation.Resolver {
   private final Queue<Runnable> steps = new ArrayDeque<>(2);
   private boolean isRunning;
   private Event event = new Event(null, null);
+  private Runnable beforeUserAction = () -> {};
   private @Nullable TraceContext trace;
 
   /** Creates an execution. The caller closes the memory when it has sent the response. */
@@ -81,6 +82,12 @@ public final class Execution implements Operation.Resolver {
   /** Sets the event of a subscription. */
   public Execution of(Event current) {
     event = current;
+    return this;
+  }
+
+  /** Sets what runs before each call or publication. Only these make a response personal. */
+  public Execution beforeUserAction(Runnable listener) {
+    beforeUserAction = listener;
     return this;
   }
 
@@ -129,6 +136,7 @@ public final class Execution implements Operation.Resolver {
   }
 
   private Object await(Binding binding, Uri uri, ValuePayload payload) {
+    beforeUserAction.run();
     memory.accept(WAITING_FIELD_BYTES);
     Object value = calls.add(binding, uri, payload);
     if (value == null) {

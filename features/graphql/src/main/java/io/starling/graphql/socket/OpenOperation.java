@@ -1,5 +1,7 @@
 package io.starling.graphql.socket;
 
+import io.starling.documents.expression.BoundedWriter;
+import io.starling.documents.json.Json;
 import io.starling.graphql.engine.Failure;
 import io.starling.graphql.engine.Operation;
 import io.starling.graphql.execution.Endpoint;
@@ -22,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenOperation {
 
+  private static final byte[] MESSAGE_END = {'}'};
+
   private final String id;
+  private final byte[] nextStart;
   private final Request request;
   private final Memory memory;
   private final long requestSize;
@@ -34,6 +39,12 @@ final class OpenOperation {
   /** Creates an operation that takes over the memory of its request. */
   OpenOperation(String id, Request request, Memory memory, Transport transport) {
     this.id = id;
+    this.nextStart =
+        new BoundedWriter(_ -> {})
+            .text("{\"id\":")
+            .bytes(Json.writePlain(id, _ -> {}))
+            .text(",\"type\":\"next\",\"payload\":")
+            .toByteArray();
     this.request = request;
     this.memory = memory;
     this.requestSize = memory.used();
@@ -87,6 +98,15 @@ final class OpenOperation {
                 close();
               };
             });
+  }
+
+  /** Sends a {@code next} message whose payload is already JSON. */
+  void sendNext(byte[] payload) {
+    transport.link().sendText(nextStart, payload, MESSAGE_END);
+  }
+
+  Request request() {
+    return request;
   }
 
   Map<String, @Nullable Object> variables() {

@@ -8,6 +8,7 @@ import io.starling.graphql.execution.Endpoint;
 import io.starling.graphql.execution.Execution;
 import io.starling.graphql.execution.Failures;
 import io.starling.graphql.execution.Memory;
+import io.starling.graphql.execution.SharedResponses;
 import io.starling.router.port.CallOutcome;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Payload;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The events of one GraphQL subscription. They are executed one at a time, so they keep their order
- * even if nested fields make calls. The others wait in their encoded form.
+ * even if nested fields make calls. The others wait in their encoded form. Subscribers with equal
+ * requests {@linkplain SharedResponses share} a response that has no errors and made no call.
  *
  * <p>Threads: confined to the socket's loop.
  */
@@ -50,7 +53,8 @@ final class Subscription {
   /** Durable events do not pile up meanwhile, and reconnecting would only add to the load. */
   private static final int DURABLE_ATTEMPTS_MAX = 100;
 
-  private record Waiting(Payload payload, Map<String, Object> details) {
+  private record Waiting(
+      Payload payload, Map<String, Object> details, SharedResponses.@Nullable Slot slot) {
 
     boolean isLarge() {
       return payload.size() > LOOP_PAYLOAD_MAX;
@@ -62,6 +66,7 @@ final class Subscription {
   private final Source source;
   private final Transport transport;
   private final Endpoint endpoint;
+  private final SharedResponses.Audience audience;
   private final Queue<Waiting> queue = new ArrayDeque<>(2);
   private final boolean isDurable;
   private final Runnable unsubscribe;
@@ -80,6 +85,7 @@ final class Subscription {
     this.endpoint = transport.endpoint();
     this.isDurable = source.after() != null;
     this.unsubscribe = transport.sessionFor(source).subscribe(source, this);
+    this.audience = endpoint.responses().join(owner.request(), source.topic());
   }
 
   /**
@@ -93,7 +99,8 @@ final class Subscription {
 
   void add(Event event) {
     Payload payload = transport.hold(event);
-    queue.add(new Waiting(payload, event.details().attributes()));
+    SharedResponses.Slot slot = audience.hold(event.publication(), event.details(), payload);
+    queue.add(new Waiting(payload, event.details().attributes(), slot));
     if (isDurable) {
       transport.backlog().add(payload.size());
     }
@@ -101,6 +108,9 @@ final class Subscription {
   }
 
   private void release(Waiting event) {
+    if (event.slot() != null) {
+      event.slot().release();
+    }
     transport.release(event.payload());
     if (isDurable) {
       transport.backlog().sent(event.payload().size());
@@ -150,19 +160,52 @@ final class Subscription {
       return;
     }
     Waiting event = queue.element();
+    CompletableFuture<Optional<byte[]>> offer = new CompletableFuture<>();
+    var earlier = event.slot() == null ? null : event.slot().offer(offer);
+    if (earlier == null) {
+      execute(event, offer);
+    } else {
+      var _ = earlier.thenAccept(shared -> transport.link().execute(() -> follow(event, shared)));
+    }
+  }
 
+  private void follow(Waiting event, Optional<byte[]> shared) {
+    if (shared.isPresent()) {
+      executed(event, shared.get(), null);
+    } else if (!isClosed) {
+      execute(event, new CompletableFuture<>());
+    }
+  }
+
+  /**
+   * Executes an event as this subscriber's user.
+   *
+   * @param offer gets the response for other subscribers. It is withdrawn before the first call, so
+   *     they never wait for another user's call.
+   */
+  private void execute(Waiting event, CompletableFuture<Optional<byte[]>> offer) {
+    Runnable withdraw = () -> offer.complete(Optional.empty());
     Memory memory = endpoint.openMemory();
     executing = memory;
-    Supplier<Execution> reading = () -> read(event, memory);
+    Supplier<Execution> reading = () -> read(event, memory).beforeUserAction(withdraw);
     var _ =
         (event.isLarge()
                 ? endpoint.onWorker(memory, reading)
                 : CompletableFuture.supplyAsync(reading, Runnable::run))
             .thenCompose(it -> it.start(owner.variables(), TraceContext.of(event.details())))
-            .thenApply(response -> memory.json(next(response, event)))
+            .thenApply(
+                response -> {
+                  byte[] json = memory.json(extended(response, event));
+                  if (!response.containsKey("errors")) {
+                    offer.complete(Optional.of(json));
+                  }
+                  return json;
+                })
             .whenComplete(
-                (message, thrown) ->
-                    transport.link().execute(() -> executed(event, message, thrown)));
+                (json, thrown) -> {
+                  withdraw.run();
+                  transport.link().execute(() -> executed(event, json, thrown));
+                });
   }
 
   private Execution read(Waiting event, Memory memory) {
@@ -185,7 +228,7 @@ final class Subscription {
     return isDurable && event.details().get("x_missed") instanceof Long missed ? missed : 0;
   }
 
-  private Object next(Map<String, ?> response, Waiting event) {
+  private Map<String, Object> extended(Map<String, ?> response, Waiting event) {
     Map<String, Object> payload = new LinkedHashMap<>(response);
     String position = position(event);
     if (position != null) {
@@ -201,16 +244,16 @@ final class Subscription {
       }
       payload.put("extensions", extensions);
     }
-    return owner.message("next", payload);
+    return payload;
   }
 
-  private void executed(Waiting event, byte @Nullable [] message, @Nullable Throwable thrown) {
+  private void executed(Waiting event, byte @Nullable [] response, @Nullable Throwable thrown) {
     endExecution();
     if (isClosed || !transport.link().isConnected()) {
       return;
     }
-    if (message != null) {
-      transport.link().sendText(message);
+    if (response != null) {
+      owner.sendNext(response);
       endpoint.counts().add(Counts.Of.EVENTS, 1);
     } else {
       Failure failure = Failures.of(Objects.requireNonNull(thrown));
@@ -220,7 +263,7 @@ final class Subscription {
         retry(failure);
         return;
       }
-      transport.send(next(Map.of("errors", failure.errors()), event));
+      transport.send(owner.message("next", extended(Map.of("errors", failure.errors()), event)));
       endpoint.lost(EventLosses.FAILED, 1, source.topic());
     }
     if (missedBefore(event) > 0) {
@@ -269,6 +312,7 @@ final class Subscription {
     transport.turns().end(this);
     queue.forEach(this::release);
     queue.clear();
+    audience.leave();
     if (isCounted) {
       endpoint.counts().add(Counts.Of.SUBSCRIPTIONS, -1);
     }
