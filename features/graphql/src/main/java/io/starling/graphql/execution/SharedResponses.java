@@ -35,6 +35,14 @@ public final class SharedResponses {
   /** What a kept response needs in addition to its text. */
   private static final int ENTRY_BYTES = 200;
 
+  /**
+   * The payload of a {@code next} message.
+   *
+   * @param extensions those in the JSON. A subscriber that needs others cannot use the response.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared or changed.
+  public record Response(byte[] json, Map<String, Object> extensions) {}
+
   /** Has the query's text, because concurrent requests are validated into different operations. */
   private record Selection(
       String query,
@@ -94,7 +102,8 @@ public final class SharedResponses {
             }));
   }
 
-  private void keep(Slot slot, long bytes) {
+  private void keep(Slot slot, Response response) {
+    long bytes = ENTRY_BYTES + response.json().length;
     Reservation reservation = account.open();
     if (bytes > keptBytesMax || !reservation.canGrow(bytes)) {
       slot.response.set(null);
@@ -171,7 +180,7 @@ public final class SharedResponses {
     private final Audience audience;
     private final Content content;
     private final AtomicInteger holders = new AtomicInteger();
-    private final AtomicReference<@Nullable CompletableFuture<Optional<byte[]>>> response =
+    private final AtomicReference<@Nullable CompletableFuture<Optional<Response>>> response =
         new AtomicReference<>();
 
     private Slot(Audience audience, Content content) {
@@ -180,16 +189,16 @@ public final class SharedResponses {
     }
 
     /**
-     * Offers to execute the event for all members. A response is JSON, or empty if each member must
-     * execute the event itself.
+     * Offers to execute the event for all members. A response is empty if each member must execute
+     * the event itself.
      *
      * @return an earlier member's response, or null if the caller must complete its offer
      */
-    public @Nullable CompletableFuture<Optional<byte[]>> offer(
-        CompletableFuture<Optional<byte[]>> own) {
-      CompletableFuture<Optional<byte[]>> earlier = response.compareAndExchange(null, own);
+    public @Nullable CompletableFuture<Optional<Response>> offer(
+        CompletableFuture<Optional<Response>> own) {
+      CompletableFuture<Optional<Response>> earlier = response.compareAndExchange(null, own);
       if (earlier == null) {
-        var _ = own.thenAccept(it -> it.ifPresent(json -> keep(this, ENTRY_BYTES + json.length)));
+        var _ = own.thenAccept(it -> it.ifPresent(shared -> keep(this, shared)));
       }
       return earlier;
     }

@@ -9,6 +9,7 @@ import io.starling.graphql.execution.Execution;
 import io.starling.graphql.execution.Failures;
 import io.starling.graphql.execution.Memory;
 import io.starling.graphql.execution.SharedResponses;
+import io.starling.graphql.execution.SharedResponses.Response;
 import io.starling.router.port.CallOutcome;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Payload;
@@ -160,7 +161,7 @@ final class Subscription {
       return;
     }
     Waiting event = queue.element();
-    CompletableFuture<Optional<byte[]>> offer = new CompletableFuture<>();
+    CompletableFuture<Optional<Response>> offer = new CompletableFuture<>();
     var earlier = event.slot() == null ? null : event.slot().offer(offer);
     if (earlier == null) {
       execute(event, offer);
@@ -169,9 +170,9 @@ final class Subscription {
     }
   }
 
-  private void follow(Waiting event, Optional<byte[]> shared) {
-    if (shared.isPresent()) {
-      executed(event, shared.get(), null);
+  private void follow(Waiting event, Optional<Response> shared) {
+    if (shared.isPresent() && shared.get().extensions().equals(extensions(event))) {
+      executed(event, shared.get().json(), null);
     } else if (!isClosed) {
       execute(event, new CompletableFuture<>());
     }
@@ -183,7 +184,7 @@ final class Subscription {
    * @param offer gets the response for other subscribers. It is withdrawn before the first call, so
    *     they never wait for another user's call.
    */
-  private void execute(Waiting event, CompletableFuture<Optional<byte[]>> offer) {
+  private void execute(Waiting event, CompletableFuture<Optional<Response>> offer) {
     Runnable withdraw = () -> offer.complete(Optional.empty());
     Memory memory = endpoint.openMemory();
     executing = memory;
@@ -195,9 +196,10 @@ final class Subscription {
             .thenCompose(it -> it.start(owner.variables(), TraceContext.of(event.details())))
             .thenApply(
                 response -> {
-                  byte[] json = memory.json(extended(response, event));
+                  Map<String, Object> extensions = extensions(event);
+                  byte[] json = memory.json(extended(response, extensions));
                   if (!response.containsKey("errors")) {
-                    offer.complete(Optional.of(json));
+                    offer.complete(Optional.of(new Response(json, extensions)));
                   }
                   return json;
                 })
@@ -228,22 +230,30 @@ final class Subscription {
     return isDurable && event.details().get("x_missed") instanceof Long missed ? missed : 0;
   }
 
-  private Map<String, Object> extended(Map<String, ?> response, Waiting event) {
-    Map<String, Object> payload = new LinkedHashMap<>(response);
+  private Map<String, Object> extensions(Waiting event) {
     String position = position(event);
-    if (position != null) {
-      Map<String, Object> extensions = new LinkedHashMap<>(Map.of("position", position));
-      if (missedBefore(event) > 0) {
-        extensions.put("missed", missedBefore(event));
-      }
-      if (event.details().get("x_deleted") instanceof Long deleted) {
-        extensions.put("deleted", deleted);
-      }
-      if (Boolean.TRUE.equals(event.details().get("x_missed_unknown"))) {
-        extensions.put("missed_unknown", true);
-      }
-      payload.put("extensions", extensions);
+    if (position == null) {
+      return Map.of();
     }
+    Map<String, Object> extensions = new LinkedHashMap<>(Map.of("position", position));
+    if (missedBefore(event) > 0) {
+      extensions.put("missed", missedBefore(event));
+    }
+    if (event.details().get("x_deleted") instanceof Long deleted) {
+      extensions.put("deleted", deleted);
+    }
+    if (Boolean.TRUE.equals(event.details().get("x_missed_unknown"))) {
+      extensions.put("missed_unknown", true);
+    }
+    return extensions;
+  }
+
+  private static Map<String, ?> extended(Map<String, ?> response, Map<String, Object> extensions) {
+    if (extensions.isEmpty()) {
+      return response;
+    }
+    Map<String, Object> payload = new LinkedHashMap<>(response);
+    payload.put("extensions", extensions);
     return payload;
   }
 
@@ -263,7 +273,8 @@ final class Subscription {
         retry(failure);
         return;
       }
-      transport.send(owner.message("next", extended(Map.of("errors", failure.errors()), event)));
+      transport.send(
+          owner.message("next", extended(Map.of("errors", failure.errors()), extensions(event))));
       endpoint.lost(EventLosses.FAILED, 1, source.topic());
     }
     if (missedBefore(event) > 0) {
