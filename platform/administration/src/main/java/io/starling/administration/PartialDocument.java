@@ -239,10 +239,28 @@ final class PartialDocument {
             .withTrustLevels(levels -> levels.without(pruned(levels.authids().keySet(), pruning)));
     Map<String, @Nullable Object> all = new LinkedHashMap<>(RoutingKeys.write(staying.routing()));
     all.putAll(said());
+    if (all.get(HISTORIES) instanceof List<?> listed) {
+      all.put(HISTORIES, withMqttDeadLetters(listed));
+    }
     if (document.get("users") instanceof List<?> users) {
       all.put("users", users.stream().map(this::withoutReturn).toList());
     }
     addNeededGroups(all);
+    return all;
+  }
+
+  /** Otherwise one bad message from a device would make the next deployment need force. */
+  private List<@Nullable Object> withMqttDeadLetters(List<?> listed) {
+    Map<String, HistorySettings> unlisted = Histories.byName(present.definition().histories());
+    for (Object entry : listed) {
+      if (ObjectForms.partialHistory(entry) instanceof HistorySettings said) {
+        unlisted.remove(Histories.name(said.match(), said.uri()));
+      }
+    }
+    List<@Nullable Object> all = new ArrayList<>(listed);
+    unlisted.values().stream()
+        .filter(MqttDeadLetters::areIn)
+        .forEach(history -> all.add(ObjectForms.history(history)));
     return all;
   }
 

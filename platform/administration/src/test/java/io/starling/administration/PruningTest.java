@@ -68,6 +68,18 @@ class PruningTest {
   }
 
   @Test
+  void theHistoryThatAnMqttRuleHasCreatedStays() {
+    Map<String, Object> letters = Map.of("uri", "mqtt_bridge.plant.dead_letters", "durable", true);
+    add("event_history", List.of(letters, Map.of("uri", "app.dead_letters")));
+    file.put("event_history", List.of());
+
+    assertThat(changes(call("realm.apply", DEPLOY, file))).containsExactly("remove history exact");
+
+    file.put("event_history", List.of(Map.of("uri", letters.get("uri"), "events", 5L)));
+    assertThat(changes(call("realm.diff", DEPLOY, file))).containsExactly("update history exact");
+  }
+
+  @Test
   void onlyWhatLeftTheFileIsRemoved() {
     file.remove("grants");
     file.remove("sources");

@@ -1,5 +1,6 @@
 package io.starling.mqtt.bridge;
 
+import io.starling.administration.MqttDeadLetters;
 import io.starling.kit.history.Durability;
 import io.starling.kit.rule.BrokerRule;
 import io.starling.kit.rule.OutgoingEntry;
@@ -92,7 +93,7 @@ record MqttRule(
 
   /** Returns the topic that keeps the incoming messages which have no {@code dead_letter}. */
   Uri ownDeadLetters() {
-    return Uri.of("mqtt_bridge." + name.replaceAll("[.-]", "_") + ".dead_letters");
+    return MqttDeadLetters.topicOf(name);
   }
 
   /** Returns the client id. The default is the same on all nodes, and differs between clusters. */
