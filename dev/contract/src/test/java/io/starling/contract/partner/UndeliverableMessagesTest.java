@@ -254,7 +254,8 @@ class UndeliverableMessagesTest {
           source.subscriber.join().deliver(remoteTopic, INVALID.getBytes(UTF_8));
           source.subscriber.join().deliver("numbers/8", "2".getBytes(UTF_8));
 
-          slowly().until(() -> readHistory(letters).contains("args=[one]"));
+          slowly().until(() -> readHistory(letters).contains("one"));
+          assertThat(readHistory(letters)).contains(INVALID, "topic=" + remoteTopic, "error=");
           source.subscriber.join().deliver("numbers/8", "3".getBytes(UTF_8));
           await().untilAsserted(() -> assertThat(events).containsExactly(2L, 3L));
         });

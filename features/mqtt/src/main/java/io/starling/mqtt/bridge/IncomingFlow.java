@@ -10,6 +10,7 @@ import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.packet.Version;
 import io.starling.mqtt.payload.Attributes;
+import io.starling.mqtt.payload.Conversion;
 import io.starling.mqtt.payload.MqttPayload;
 import io.starling.mqtt.topic.Topic;
 import io.starling.router.port.IngressEvent;
@@ -65,14 +66,17 @@ final class IncomingFlow {
       Backoff.doubling(Duration.ofMillis(50), Duration.ofSeconds(5));
 
   /** A subscriber to all topics must not get what a contract has refused. */
-  private static final Receivers ONLY_HISTORY =
-      new Receivers(null, null, null, null, null, Set.of());
+  private static final PublishOptions ONLY_HISTORY =
+      PublishOptions.DEFAULT.withReceivers(new Receivers(null, null, null, null, null, Set.of()));
 
   /** A message that is not acknowledged yet. */
   private static final class Unacknowledged {
     final int packetId;
     final int qos;
     final long bytes;
+
+    /** The message as the broker has sent it; null if it cannot be read. */
+    @Nullable MqttMessage received;
 
     /** What is still to be published; null when the message only needs its acknowledgement. */
     @Nullable IngressEvent event;
@@ -158,11 +162,12 @@ final class IncomingFlow {
 
   void add(int packetId, MqttMessage message) {
     Unacknowledged added = enqueue(packetId, message.qos(), 2L * message.memory());
+    added.received = message;
     MqttRule.In entry = entryOf(message.topic());
     if (entry == null) {
       String problem = subscriptions.unmatched(message.topic());
       if (problem != null) {
-        keep(added, message.topic().uri(), new MqttPayload(message), problem);
+        keep(added, problem);
       }
     } else if (message.retain() && subscriptions.repeatsRetained(entry)) {
       context.counts().skip(MqttBridgeLosses.RETAINED_REPEAT, 1);
@@ -170,7 +175,7 @@ final class IncomingFlow {
       Topic local = entry.mapping().toLocal(message.topic());
       if (local == null) {
         added.failure = "its topic is too long";
-        keep(added, entry.mapping().local(), new MqttPayload(message), added.failure);
+        keep(added, added.failure);
       } else {
         added.event = eventOf(message, local, entry);
         added.deadLetterTopic = entry.deadLetter();
@@ -178,11 +183,14 @@ final class IncomingFlow {
     }
   }
 
-  private void keep(Unacknowledged message, Uri topic, Payload payload, String reason) {
-    Uri original = Uri.of(RuleCounts.shorten(topic.text()));
-    PublishOptions options =
-        context.deadLetterOptions(original, reason).withReceivers(ONLY_HISTORY);
-    message.event = new IngressEvent(rule.ownDeadLetters(), payload, options);
+  /** The topic is part of the payload, because {@code history read} shows no attributes. */
+  private void keep(Unacknowledged message, String reason) {
+    MqttMessage received = Objects.requireNonNull(message.received);
+    Payload letter =
+        Payload.of(
+            List.of(Conversion.verbatim(received.payload())),
+            Map.of("topic", received.topic().name(), "error", RuleCounts.shorten(reason)));
+    message.event = new IngressEvent(rule.ownDeadLetters(), letter, ONLY_HISTORY);
     message.isOwnLetter = true;
   }
 
@@ -332,7 +340,7 @@ final class IncomingFlow {
     }
     message.failure = reason;
     if (topic == null) {
-      keep(message, event.topic(), event.payload(), reason);
+      keep(message, reason);
     } else {
       message.event =
           new IngressEvent(

@@ -79,13 +79,23 @@ public final class Conversion {
     if (document != null) {
       return document;
     }
-    // WAMP's JSON cannot express a string that starts with U+0000.
-    boolean isText = bytes[0] != 0 && ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), UTF_8);
     ByteBuffer list = ByteBuffer.allocate(2 + Integer.BYTES + bytes.length);
-    putCborHead(list.put((byte) CBOR_LIST_OF_ONE), isText ? CBOR_TEXT : CBOR_BYTES, bytes.length);
+    int major = isText(bytes) ? CBOR_TEXT : CBOR_BYTES;
+    putCborHead(list.put((byte) CBOR_LIST_OF_ONE), major, bytes.length);
     int length = list.put(bytes).position();
     return new EncodedPayload(
         SerializerFormat.CBOR, Unpooled.wrappedBuffer(list.array()), 0, length, length, 0);
+  }
+
+  /** Returns a message's bytes as a string or a binary value, even if they are a document. */
+  public static Object verbatim(byte[] bytes) {
+    return isText(bytes) ? new String(bytes, UTF_8) : bytes;
+  }
+
+  /** WAMP's JSON cannot express a string that starts with U+0000. */
+  private static boolean isText(byte[] bytes) {
+    return (bytes.length == 0 || bytes[0] != 0)
+        && ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), UTF_8);
   }
 
   private static void putCborHead(ByteBuffer out, int major, int length) {
