@@ -256,6 +256,7 @@ class UndeliverableMessagesTest {
 
           slowly().until(() -> readHistory(letters).contains("one"));
           assertThat(readHistory(letters)).contains(INVALID, "topic=" + remoteTopic, "error=");
+          awaitText(letters + "[^}]*size=64MiB", "history.list", Cell.REALM);
           source.subscriber.join().deliver("numbers/8", "3".getBytes(UTF_8));
           await().untilAsserted(() -> assertThat(events).containsExactly(2L, 3L));
         });

@@ -19,7 +19,9 @@ public final class DurableHistories {
   private static final long LIVE_BYTES = 16 << 20;
   private static final Duration LIVE_TIME = Duration.ofMinutes(1);
 
-  private static final int COPIES = 2;
+  // Nobody has planned disk space for a history that a feature adds by itself.
+  private static final long ADDED_BYTES = 64 << 20;
+  private static final int ADDED_COPIES = 2;
 
   private DurableHistories() {}
 
@@ -31,9 +33,7 @@ public final class DurableHistories {
             .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, Uri.of(uri)));
   }
 
-  /**
-   * Gives a topic a durable history with the default limits, unless it has a history of its own.
-   */
+  /** Gives a topic a small durable history, unless it has a history of its own. */
   public static void add(SecurityDirectory draft, Uri realm, Uri topic) {
     Realm present = draft.realm(realm);
     if (present != null
@@ -43,10 +43,10 @@ public final class DurableHistories {
               MatchPolicy.EXACT,
               topic,
               0,
-              0,
+              ADDED_BYTES,
               null,
               true,
-              COPIES,
+              ADDED_COPIES,
               HistorySettings.MissingCopies.ACCEPT);
       draft.define(
           present.definition().withHistories(present.definition().histories().with(history)));
