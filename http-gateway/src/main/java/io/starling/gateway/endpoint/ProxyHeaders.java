@@ -186,6 +186,7 @@ public final class ProxyHeaders {
    * x_user} as {@code x-user}, so the client's other spellings of a header that the expression sets
    * or names are removed.
    */
+  @SuppressWarnings("ReferenceEquality") // A client can send the value that the expression sets.
   private static HttpHeaders chosen(Expression said, Context context, Map<String, String> came) {
     Object chosen = said.valueIn(withHeaders(context, came));
     HttpHeaders sent = Rendered.headers(said, chosen);
@@ -198,7 +199,6 @@ public final class ProxyHeaders {
             if (value == null) {
               sent.remove(text);
             }
-            // By identity, because a client can send the very value that the expression sets.
             if (value == null || value != came.get(text)) {
               own.add(text);
             }

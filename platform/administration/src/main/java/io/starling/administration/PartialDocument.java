@@ -253,8 +253,9 @@ final class PartialDocument {
   private List<@Nullable Object> withMqttDeadLetters(List<?> listed) {
     Map<String, HistorySettings> unlisted = Histories.byName(present.definition().histories());
     for (Object entry : listed) {
-      if (ObjectForms.partialHistory(entry) instanceof HistorySettings said) {
-        unlisted.remove(Histories.name(said.match(), said.uri()));
+      HistorySettings history = ObjectForms.partialHistory(entry);
+      if (history != null) {
+        unlisted.remove(Histories.name(history.match(), history.uri()));
       }
     }
     List<@Nullable Object> all = new ArrayList<>(listed);

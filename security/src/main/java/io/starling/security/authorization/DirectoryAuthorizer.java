@@ -61,9 +61,8 @@ public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedure
 
   @Override
   public boolean decidesAccess(Uri realm, Uri procedure) {
-    return deciding.contain(realm, procedure)
-        && directory.realm(realm) instanceof Realm found
-        && found.isSecurityEnabled();
+    Realm found = deciding.contain(realm, procedure) ? directory.realm(realm) : null;
+    return found != null && found.isSecurityEnabled();
   }
 
   @Override

@@ -89,10 +89,12 @@ public final class HeldEdits {
     for (Entry note : store.view().entries("", TYPE).filter(EntryForms::isWhole).toList()) {
       String[] realmAndName = note.key().id().split(" ", 2);
       Realm realm = directory.realm(Uri.of(realmAndName[0]));
+      if (realm == null) {
+        continue;
+      }
       HistorySettings wanted = StoredHistories.read(note.value());
-      if (realm != null
-          && realm.definition().histories().find(realmAndName[1]) instanceof HistorySettings present
-          && !present.equals(wanted)) {
+      HistorySettings present = realm.definition().histories().find(realmAndName[1]);
+      if (present != null && !present.equals(wanted)) {
         all.add(new HeldEdit(realm.uri(), present, wanted));
       }
     }

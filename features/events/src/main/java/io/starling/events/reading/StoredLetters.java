@@ -24,8 +24,10 @@ public final class StoredLetters {
     }
     Topic letters = new Topic(realm.uri(), MatchPolicy.EXACT, topic);
     try (Scan scan = new Scan(router, letters, new Start.After(Place.START))) {
-      while (scan.peek(Duration.ZERO) instanceof PlacedEvent event) {
-        if (DeadLetter.read(event) instanceof DeadLetter letter) {
+      PlacedEvent event;
+      while ((event = scan.peek(Duration.ZERO)) != null) {
+        DeadLetter letter = DeadLetter.read(event);
+        if (letter != null) {
           reader.accept(letter);
         }
         scan.advance();

@@ -112,7 +112,8 @@ public final class Definitions {
   /** Returns whether a consumer exists, and {@linkplain Definition#isAssigned is assigned}. */
   public synchronized boolean isAssigned(Uri realm, String name) {
     InRealm found = realms.get(realm);
-    return found != null && found.byName.get(name) instanceof Definition it && it.isAssigned();
+    Definition definition = found == null ? null : found.byName.get(name);
+    return definition != null && definition.isAssigned();
   }
 
   /** Returns the name of a consumer that protects a procedure; null if there is none. */
