@@ -49,6 +49,9 @@ class SchemaTest {
           type Subscription {a: Int @events(topic: "a.")}                      | ends with a dot
           type Subscription {a(id: ID): Int @events(topic: "a")}               | id has no effect
           type Subscription {a: Int @events(topic: "a", match: "all")}         | match must be
+          type Query {a: Int @watch(topic: "a")}                               | subscription type
+          type Subscription {a: Int! @watch(topic: "a")}                       | remove the !
+          type Subscription {a(after: String): Int @watch(topic: "a")}         | after has no effect
           directive @auth on FIELD_DEFINITION type Query {a: Int @auth @call(procedure: "a")} | @auth has no effect
           directive @auth on OBJECT type Query @auth {a: Int @call(procedure: "a")} | @auth has no effect
           type Query {a(id: ID, max: Int): Int @call(procedure: "a", args: ["{{args.id}}"])} | max has no effect

@@ -25,11 +25,13 @@ public sealed interface Binding {
   record Publish(Expression topic, Arguments arguments, boolean isBoolean) implements Binding {}
 
   /**
-   * {@code @events}.
+   * {@code @events} or {@code @watch}.
    *
    * @param scope the field's arguments, which the topic can use
+   * @param isWatch whether the field follows retained values instead of publications
    */
-  record Events(Expression topic, MatchPolicy match, Arguments scope) implements Binding {}
+  record Events(Expression topic, MatchPolicy match, Arguments scope, boolean isWatch)
+      implements Binding {}
 
   /** {@code @position}. */
   record Position() implements Binding {}

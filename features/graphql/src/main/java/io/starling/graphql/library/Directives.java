@@ -48,8 +48,9 @@ final class Directives {
   static final String CALL = "call";
   static final String PUBLISH = "publish";
   static final String EVENTS = "events";
+  static final String WATCH = "watch";
 
-  private static final Set<String> ALL = Set.of(CALL, PUBLISH, EVENTS, "position");
+  private static final Set<String> ALL = Set.of(CALL, PUBLISH, EVENTS, WATCH, "position");
   private static final Pattern ONE_EXPRESSION =
       Pattern.compile("\\{\\{(?:[^{}]++|\\{\\{[^{}]*+}})*+}}");
   private static final long EXPRESSION_BYTES_MAX = 1 << 20;
@@ -159,7 +160,7 @@ final class Directives {
       return switch (name) {
         case CALL -> call();
         case PUBLISH -> publish();
-        case EVENTS -> events();
+        case EVENTS, WATCH -> events(name.equals(WATCH));
         default -> {
           reportUnused(_ -> false, "remove the argument");
           yield new Binding.Position();
@@ -169,14 +170,21 @@ final class Directives {
 
     private @Nullable String misuse(String directive) {
       if (isSubscription) {
-        return directive.equals(EVENTS) ? null : "needs @events";
+        return switch (directive) {
+          case EVENTS -> null;
+          case WATCH ->
+              GraphQLTypeUtil.isNonNull(field.getType())
+                  ? "@watch sends null for a removal or a status; remove the ! after the type"
+                  : null;
+          default -> "needs @events or @watch";
+        };
       }
       if (!directive.isEmpty() && parent instanceof GraphQLInterfaceType) {
         return "@" + directive + " has no effect in an interface; move it to the object types";
       }
       return switch (directive) {
         case CALL -> null;
-        case EVENTS -> "@events is only for fields of the subscription type";
+        case EVENTS, WATCH -> "@" + directive + " is only for fields of the subscription type";
         case PUBLISH ->
             isMutation && (is("Boolean") || is("ID") || is(Scalars.SAFE_INT))
                 ? null
@@ -234,7 +242,7 @@ final class Directives {
                       located("the argument " + name + " has no effect; " + correction)));
     }
 
-    private Binding events() {
+    private Binding events(boolean isWatch) {
       MatchPolicy match =
           written.get("match") instanceof String name
               ? MatchPolicy.ofSubscription(name)
@@ -245,11 +253,12 @@ final class Directives {
       }
       Expression topic = topic(match);
       for (String name : declared) {
-        if (!name.equals(Binding.AFTER) && !topic.needs(List.of(Arguments.ARGS, name))) {
+        boolean isPosition = !isWatch && name.equals(Binding.AFTER);
+        if (!isPosition && !topic.needs(List.of(Arguments.ARGS, name))) {
           error("the argument " + name + " has no effect; put {{args." + name + "}} in the topic");
         }
       }
-      return new Binding.Events(topic, match, new Arguments(declared, null, null));
+      return new Binding.Events(topic, match, new Arguments(declared, null, null), isWatch);
     }
 
     private Expression topic(MatchPolicy match) {

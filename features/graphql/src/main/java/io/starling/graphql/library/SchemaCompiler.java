@@ -76,6 +76,7 @@ public final class SchemaCompiler implements Engine {
             on FIELD_DEFINITION
           directive @publish(topic: String!, args: JSON, kwargs: JSON) on FIELD_DEFINITION
           directive @events(topic: String!, match: String) on FIELD_DEFINITION
+          directive @watch(topic: String!, match: String) on FIELD_DEFINITION
           directive @position on FIELD_DEFINITION
           directive @endpoint(name: String, introspection: Boolean) on SCHEMA
           """);

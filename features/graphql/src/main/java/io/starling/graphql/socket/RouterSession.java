@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A WAMP session in which a WebSocket subscribes. A session has one subscription and one position
  * for each topic, so the socket opens another session when it needs a topic twice. All of them
- * report the socket's queue to the router, which applies its rules for slow subscribers.
+ * report the socket's queue to the router, which applies its rules for slow subscribers. A watch
+ * has a session to itself, so that pacing it holds up no other subscription.
  *
  * <p>Threads: confined to the socket's loop.
  */
@@ -61,6 +62,7 @@ final class RouterSession implements Link, SessionObserver {
   private final Map<Long, Member> members = new HashMap<>();
   private @Nullable Connection connection;
   private @Nullable Credential credential;
+  private @Nullable WatchedMap map;
 
   RouterSession(Transport transport) {
     this.transport = transport;
@@ -85,15 +87,23 @@ final class RouterSession implements Link, SessionObserver {
   }
 
   boolean isFreeFor(Source source) {
-    return !topics.contains(new Topic(source.topic(), source.match()));
+    return map == null && source.map() == null
+        ? !topics.contains(new Topic(source.topic(), source.match()))
+        : topics.isEmpty();
   }
 
   /** Subscribes as soon as the session has joined, and returns the action that unsubscribes. */
   Runnable subscribe(Source source, Subscription subscription) {
     Member member = new Member(new Topic(source.topic(), source.match()), subscription);
     topics.add(member.topic);
+    map = source.map();
     var _ = joined.thenRun(() -> session.subscribe(source.options(), source.topic(), member));
     return member::leave;
+  }
+
+  private void free(Topic topic) {
+    topics.remove(topic);
+    map = null;
   }
 
   /** Lets the router resume the publishers that wait for this socket. */
@@ -149,7 +159,7 @@ final class RouterSession implements Link, SessionObserver {
 
     @Override
     public void refused(io.starling.wamp.message.Error error) {
-      topics.remove(topic);
+      free(topic);
       PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
       ValueBound memory = new ValueBound();
       subscription.refused(
@@ -165,7 +175,7 @@ final class RouterSession implements Link, SessionObserver {
     void leave() {
       isWanted = false;
       if (members.remove(id, this) && session.isEstablished()) {
-        topics.remove(topic);
+        free(topic);
         session.unsubscribe(id, new Unheard<>());
       }
     }
@@ -212,7 +222,7 @@ final class RouterSession implements Link, SessionObserver {
   public void subscriptionRevoked(Revocation revocation) {
     Member member = members.remove(revocation.id());
     if (member != null) {
-      topics.remove(member.topic);
+      free(member.topic);
       member.subscription.revoked(revocation.reason());
     }
   }
@@ -262,7 +272,8 @@ final class RouterSession implements Link, SessionObserver {
 
   @Override
   public long queuedBytes() {
-    return transport.queuedBytes();
+    long queued = transport.socketQueuedBytes();
+    return map == null ? queued : Math.max(queued, map.queuedBytes(link.outboundSoft()));
   }
 
   @Override

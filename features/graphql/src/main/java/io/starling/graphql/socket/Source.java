@@ -10,6 +10,7 @@ import io.starling.graphql.execution.Memory;
 import io.starling.graphql.execution.Request;
 import io.starling.kit.history.DurableHistories;
 import io.starling.security.directory.Realm;
+import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.message.SubscribeOptions;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
@@ -22,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * The events that a subscription asks for.
  *
  * @param after where to start in a durable history; null for live events
+ * @param map null unless the field watches retained values
  */
-record Source(Uri topic, MatchPolicy match, @Nullable String after) {
+record Source(Uri topic, MatchPolicy match, @Nullable String after, @Nullable WatchedMap map) {
 
   /**
    * Evaluates the arguments of a subscription's field, by executing it without an event.
@@ -48,9 +50,11 @@ record Source(Uri topic, MatchPolicy match, @Nullable String after) {
   }
 
   SubscribeOptions options() {
-    return SubscribeOptions.DEFAULT
-        .withMatch(match)
-        .withAttributes(after == null ? Map.of() : Map.of("x_after", after));
+    SubscribeOptions options = SubscribeOptions.DEFAULT.withMatch(match);
+    if (map != null) {
+      return options.withAttributes(Map.of(RetainedState.WATCH, true));
+    }
+    return options.withAttributes(after == null ? Map.of() : Map.of("x_after", after));
   }
 
   private static final class Finder implements Operation.Resolver {
@@ -68,10 +72,12 @@ record Source(Uri topic, MatchPolicy match, @Nullable String after) {
     public @Nullable Object resolve(
         Binding binding, @Nullable Object parent, Map<String, ?> arguments) {
       try {
-        if (binding instanceof Binding.Events(var topic, var match, var scope)) {
+        if (binding instanceof Binding.Events(var topic, var match, var scope, var isWatch)) {
           Uri uri = Execution.topic(topic, scope.context(null, arguments, memory));
-          Object after = arguments.get(Binding.AFTER);
-          found = new Source(uri, match, after == null ? start(uri, match) : after.toString());
+          found =
+              isWatch
+                  ? new Source(uri, match, null, new WatchedMap(uri, memory))
+                  : new Source(uri, match, start(uri, match, arguments.get(Binding.AFTER)), null);
         }
         return null;
       } catch (RuntimeException thrown) {
@@ -80,7 +86,10 @@ record Source(Uri topic, MatchPolicy match, @Nullable String after) {
     }
 
     /** Only events that are read from a history have positions. */
-    private @Nullable String start(Uri topic, MatchPolicy match) {
+    private @Nullable String start(Uri topic, MatchPolicy match, @Nullable Object after) {
+      if (after != null) {
+        return after.toString();
+      }
       return isDurable(endpoint, topic, match) ? "now" : null;
     }
 

@@ -55,7 +55,10 @@ final class Subscription {
   private static final int DURABLE_ATTEMPTS_MAX = 100;
 
   private record Waiting(
-      Payload payload, Map<String, Object> details, SharedResponses.@Nullable Slot slot) {
+      Payload payload,
+      Map<String, Object> details,
+      SharedResponses.@Nullable Slot slot,
+      WatchedMap.@Nullable Change change) {
 
     boolean isLarge() {
       return payload.size() > LOOP_PAYLOAD_MAX;
@@ -70,6 +73,7 @@ final class Subscription {
   private final SharedResponses.Audience audience;
   private final Queue<Waiting> queue = new ArrayDeque<>(2);
   private final boolean isDurable;
+  private final @Nullable WatchedMap map;
   private final Runnable unsubscribe;
   private @Nullable Failure end;
   private @Nullable Memory executing;
@@ -85,6 +89,7 @@ final class Subscription {
     this.transport = transport;
     this.endpoint = transport.endpoint();
     this.isDurable = source.after() != null;
+    this.map = source.map();
     this.unsubscribe = transport.sessionFor(source).subscribe(source, this);
     this.audience = endpoint.responses().join(owner.request(), source.topic());
   }
@@ -99,9 +104,14 @@ final class Subscription {
   }
 
   void add(Event event) {
-    Payload payload = transport.hold(event);
+    WatchedMap.Change change = map == null ? null : map.changeOf(event);
+    Payload payload =
+        transport.hold(change == null || change.isValue() ? event.payload() : Payload.EMPTY);
     SharedResponses.Slot slot = audience.hold(event.publication(), event.details(), payload);
-    queue.add(new Waiting(payload, event.details().attributes(), slot));
+    queue.add(new Waiting(payload, event.details().attributes(), slot, change));
+    if (map != null) {
+      map.hold(payload);
+    }
     if (isDurable) {
       transport.backlog().add(payload.size());
     }
@@ -113,6 +123,9 @@ final class Subscription {
       event.slot().release();
     }
     transport.release(event.payload());
+    if (map != null) {
+      map.release(event.payload());
+    }
     if (isDurable) {
       transport.backlog().sent(event.payload().size());
     }
@@ -171,7 +184,7 @@ final class Subscription {
   }
 
   private void follow(Waiting event, Optional<Response> shared) {
-    if (shared.isPresent() && shared.get().extensions().equals(extensions(event))) {
+    if (shared.isPresent() && shared.get().extensions().equals(extensions(event, false))) {
       executed(event, shared.get().json(), null);
     } else if (!isClosed) {
       execute(event, new CompletableFuture<>());
@@ -196,9 +209,10 @@ final class Subscription {
             .thenCompose(it -> it.start(owner.variables(), TraceContext.of(event.details())))
             .thenApply(
                 response -> {
-                  Map<String, Object> extensions = extensions(event);
+                  boolean hasErrors = response.containsKey("errors");
+                  Map<String, Object> extensions = extensions(event, hasErrors);
                   byte[] json = memory.json(extended(response, extensions));
-                  if (!response.containsKey("errors")) {
+                  if (!hasErrors) {
                     offer.complete(Optional.of(new Response(json, extensions)));
                   }
                   return json;
@@ -230,7 +244,10 @@ final class Subscription {
     return isDurable && event.details().get("x_missed") instanceof Long missed ? missed : 0;
   }
 
-  private Map<String, Object> extensions(Waiting event) {
+  private Map<String, Object> extensions(Waiting event, boolean hasErrors) {
+    if (map != null && event.change() != null) {
+      return map.extensions(event.change(), hasErrors);
+    }
     String position = position(event);
     if (position == null) {
       return Map.of();
@@ -274,7 +291,8 @@ final class Subscription {
         return;
       }
       transport.send(
-          owner.message("next", extended(Map.of("errors", failure.errors()), extensions(event))));
+          owner.message(
+              "next", extended(Map.of("errors", failure.errors()), extensions(event, true))));
       endpoint.lost(EventLosses.FAILED, 1, source.topic());
     }
     if (missedBefore(event) > 0) {
@@ -309,9 +327,11 @@ final class Subscription {
     proceed();
   }
 
-  /** Counts the waiting events as lost, unless the client can read them from a history. */
+  /**
+   * Counts the waiting events as lost, unless the client can get them from a history or a snapshot.
+   */
   void disconnected() {
-    if (!isDurable && !queue.isEmpty()) {
+    if (!isDurable && map == null && !queue.isEmpty()) {
       endpoint.lost(EventLosses.DISCONNECTED, queue.size(), source.topic());
     }
   }

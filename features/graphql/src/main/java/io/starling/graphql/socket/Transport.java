@@ -280,8 +280,8 @@ final class Transport implements StreamHandler {
   // Flow control.
 
   /** Returns an event's payload for a subscription's queue. {@link #release} must follow. */
-  Payload hold(Event event) {
-    Payload payload = endpoint.gateway().payloads().copyOf(event.payload());
+  Payload hold(Payload lent) {
+    Payload payload = endpoint.gateway().payloads().copyOf(lent);
     waiting.add(payload);
     heldBytesChanged();
     return payload;
@@ -326,7 +326,7 @@ final class Transport implements StreamHandler {
   }
 
   private void checkCaughtUp() {
-    if (isBehind && queuedBytes() <= link.outboundSoft() / 2) {
+    if (isBehind && socketQueuedBytes() <= link.outboundSoft() / 2) {
       isBehind = false;
       sessions.forEach(RouterSession::caughtUp);
     }
@@ -344,12 +344,16 @@ final class Transport implements StreamHandler {
     return waiting.bytes();
   }
 
+  @Override
+  public long queuedBytes() {
+    return sessions.getFirst().queuedBytes();
+  }
+
   /**
    * The router reads a durable history while less than half of the soft limit is queued. Reporting
    * exactly half makes it wait for a backlogged node, without treating the client as slow.
    */
-  @Override
-  public long queuedBytes() {
+  long socketQueuedBytes() {
     return Math.max(link.queuedBytes(), endpoint.isBacklogged() ? link.outboundSoft() / 2 : 0);
   }
 

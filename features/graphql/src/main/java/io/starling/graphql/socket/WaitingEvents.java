@@ -12,7 +12,7 @@ import java.util.IdentityHashMap;
 final class WaitingEvents {
 
   /** The heap that a waiting event needs in addition to its payload. */
-  private static final int EVENT_BYTES = 200;
+  static final int EVENT_BYTES = 200;
 
   private final IdentityHashMap<Payload, Integer> holders = new IdentityHashMap<>(2);
   private long bytes;
