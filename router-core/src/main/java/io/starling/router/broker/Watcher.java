@@ -6,14 +6,14 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.loop.Timer;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.RetainedCursor;
 import io.starling.router.memory.RetainedView;
-import io.starling.router.memory.TopicMatch;
+import io.starling.router.memory.RetainedView.Value;
 import io.starling.router.port.Principal;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.EventDetails;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.RetainedState;
-import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -52,14 +52,12 @@ final class Watcher extends Timer {
   private final RetainedView view;
   private final Peer peer;
   private final Loop loop;
-  private final Uri firstTopic;
   private final long queueLimit;
   private final LinkedHashSet<Uri> unsent = new LinkedHashSet<>();
   private long unsentBytes;
   private Phase phase = Phase.LIVE;
 
-  /** The last topic that the snapshot has read. */
-  private Uri cursor;
+  private RetainedCursor cursor;
 
   /** The topic of the newest value that the running snapshot has sent. */
   private @Nullable Uri newest;
@@ -74,10 +72,13 @@ final class Watcher extends Timer {
     this.membership = membership;
     this.peer = membership.subscriber.peer;
     this.loop = peer.loop();
-    this.firstTopic = TopicMatch.beginning(membership.members.match, membership.members.uri);
-    this.cursor = firstTopic;
+    this.cursor = newCursor();
     this.queueLimit = loop.limits().outboundSoft() / 2; // The rest is for events and results.
     this.viewer = peer.principal();
+  }
+
+  private RetainedCursor newCursor() {
+    return view.cursor(membership.members.match, membership.members.uri);
   }
 
   String user() {
@@ -133,11 +134,15 @@ final class Watcher extends Timer {
   /** Returns the newest event that the subscriber may see, or null. */
   @Nullable KeptEvent visible(List<KeptEvent> events) {
     for (KeptEvent event : events) {
-      if (event.isAddressedTo(peer.id(), peer.principal())) {
+      if (maySee(event)) {
         return event;
       }
     }
     return null;
+  }
+
+  private boolean maySee(KeptEvent event) {
+    return event.isAddressedTo(peer.id(), peer.principal());
   }
 
   Event message(Uri topic, @Nullable KeptEvent value) {
@@ -149,11 +154,11 @@ final class Watcher extends Timer {
   void changed(Uri topic, Broadcast message, boolean maySendNow) {
     if (phase != Phase.LIVE
         && phase != Phase.ENDING
-        && (phase != Phase.SCANNING || topic.compareTo(cursor) > 0)) {
+        && (phase != Phase.SCANNING || !cursor.hasPassed(topic))) {
       return;
     }
     if (phase != Phase.LIVE) {
-      noteIfNewest(visible(view.get(topic)));
+      noteIfNewest(view.get(topic, this::maySee));
     }
     if (maySendNow
         && unsentBytes == 0
@@ -202,15 +207,16 @@ final class Watcher extends Timer {
     delay = DELAY_NANOS_MIN;
     if (phase == Phase.STARTING) {
       phase = Phase.SCANNING;
+      cursor = newCursor();
       peer.send(notice("loading", null));
-      room -= scan(firstTopic);
     } else if (phase == Phase.ENDING) { // In a later turn, after any notice of an unreadable value.
       phase = Phase.LIVE;
       peer.send(loaded());
     }
+    RetainedCursor.Turn turn = phase == Phase.SCANNING ? cursor.resume() : null;
     for (int i = 0; i < TOPICS_PER_TURN && room > 0 && hasBacklog(); i++) {
       room -= unsent.isEmpty() ? 0 : sendPostponed();
-      room -= phase == Phase.SCANNING ? scanNext() : 0;
+      room -= turn != null && phase == Phase.SCANNING ? scanNext(turn) : 0;
     }
     if (hasBacklog() || phase == Phase.ENDING) {
       watchers.wake(this);
@@ -225,39 +231,31 @@ final class Watcher extends Timer {
     Uri topic = unsent.removeFirst();
     unsentBytes -= bytes(topic);
     peer.letGo(bytes(topic));
-    return send(topic, visible(view.get(topic)));
+    return send(topic, view.get(topic, this::maySee));
   }
 
-  private long scanNext() {
-    Uri next = membership.members.match == MatchPolicy.EXACT ? null : view.after(cursor);
-    if (next != null && next.text().startsWith(firstTopic.text())) {
-      return scan(next);
+  private long scanNext(RetainedCursor.Turn turn) {
+    if (!turn.hasNext()) {
+      phase = Phase.ENDING;
+      return 0;
     }
-    phase = Phase.ENDING;
-    return 0;
-  }
-
-  private long scan(Uri topic) {
-    cursor = topic;
-    Members group = membership.members;
-    KeptEvent value =
-        TopicMatch.matches(group.match, group.uri, topic) ? visible(view.get(topic)) : null;
+    Value value = turn.next(this::maySee);
     noteIfNewest(value);
-    return value == null ? 0 : send(topic, value);
+    return value == null ? 0 : send(value.event().topic(), value);
   }
 
-  private void noteIfNewest(@Nullable KeptEvent value) {
-    long stamp = value == null ? 0 : view.stampOf(value);
-    if (value != null && stamp > newestStamp) {
-      newest = value.topic();
-      newestStamp = stamp;
+  private void noteIfNewest(@Nullable Value value) {
+    if (value != null && value.stamp() > newestStamp) {
+      newest = value.event().topic();
+      newestStamp = value.stamp();
     }
   }
 
   /** Returns the approximate size of the message. */
-  private long send(Uri topic, @Nullable KeptEvent value) {
-    peer.send(message(topic, value));
-    return value == null ? bytes(topic) : value.bytes();
+  private long send(Uri topic, @Nullable Value value) {
+    KeptEvent event = value == null ? null : value.event();
+    peer.send(message(topic, event));
+    return event == null ? bytes(topic) : event.bytes();
   }
 
   static long bytes(Uri topic) {

@@ -7,8 +7,9 @@ import io.starling.wamp.uri.Uri;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -92,33 +93,53 @@ final class RetainedTopics {
   }
 
   List<List<RetainedEntry>> matching(MatchPolicy match, Uri uri) {
-    if (match == MatchPolicy.EXACT) {
-      List<RetainedEntry> entries = topics.get(uri);
-      return entries == null ? List.of() : List.of(entries);
+    Set<Uri> candidates = candidates(match, uri, Integer.MAX_VALUE);
+    if (candidates != null) {
+      return candidates.stream()
+          .filter(candidate -> TopicMatch.matches(match, uri, candidate))
+          .map(topics::get)
+          .filter(Objects::nonNull)
+          .toList();
     }
     Uri beginning = TopicMatch.beginning(match, uri);
     List<List<RetainedEntry>> matching = new ArrayList<>();
-    NavigableMap<Uri, List<RetainedEntry>> range = topics.tailMap(beginning, true);
-    long visited = 0;
-    for (var topic : range.entrySet()) {
+    for (var topic : topics.tailMap(beginning).entrySet()) {
       if (!topic.getKey().text().startsWith(beginning.text())) {
         break;
-      }
-      if (++visited == RANGE_MAX && match != MatchPolicy.PREFIX) {
-        Set<Uri> candidates = index().candidates(match, uri);
-        if (candidates != null) {
-          return candidates.stream()
-              .filter(candidate -> TopicMatch.matches(match, uri, candidate))
-              .map(topics::get)
-              .filter(Objects::nonNull)
-              .toList();
-        }
       }
       if (TopicMatch.matches(match, uri, topic.getKey())) {
         matching.add(topic.getValue());
       }
     }
     return matching;
+  }
+
+  /**
+   * Returns the topics that may match a pattern, in no order.
+   *
+   * @return null if there are more than {@code limit}, or if it is faster to read the pattern's
+   *     range
+   */
+  @Nullable Set<Uri> candidates(MatchPolicy match, Uri uri, int limit) {
+    if (match == MatchPolicy.EXACT) {
+      return Set.of(uri);
+    }
+    if (match == MatchPolicy.PREFIX) {
+      return null;
+    }
+    Uri beginning = TopicMatch.beginning(match, uri);
+    boolean isRangeLarge =
+        topics.tailMap(beginning).keySet().stream()
+            .skip(RANGE_MAX)
+            .findFirst()
+            .filter(topic -> topic.text().startsWith(beginning.text()))
+            .isPresent();
+    return isRangeLarge ? index().candidates(match, uri, limit) : null;
+  }
+
+  /** Iterates over the topics from one on, in the order of their names. */
+  Iterator<Map.Entry<Uri, List<RetainedEntry>>> from(Uri topic, boolean inclusive) {
+    return topics.tailMap(topic, inclusive).entrySet().iterator();
   }
 
   private TopicIndex index() {
@@ -138,7 +159,7 @@ final class RetainedTopics {
   }
 
   RetainedView view(RetainedView.Listener onChange) {
-    RetainedView view = new RetainedView(writing, topics, onChange);
+    RetainedView view = new RetainedView(writing, this, onChange);
     views.add(view);
     return view;
   }

@@ -1,13 +1,14 @@
 package io.starling.router.memory;
 
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,17 +36,20 @@ public final class RetainedView {
   /** A topic's events before and after a change, newest first. An event in both is one object. */
   public record Step(List<KeptEvent> before, List<KeptEvent> after) {}
 
+  /** A retained event, with the stamp of its write. */
+  public record Value(KeptEvent event, long stamp) {}
+
   private static final long BYTES_MAX = 8 << 20;
   private static final int BYTES_OF_TOPIC = 160;
 
   final Listener listener;
   private final Object lock;
-  private final NavigableMap<Uri, List<RetainedEntry>> current;
+  private final RetainedTopics current;
   private final Map<Uri, List<RetainedEntry>> outdated = new HashMap<>();
   private long bytes;
   private volatile boolean hasOverflowed;
 
-  RetainedView(Object lock, NavigableMap<Uri, List<RetainedEntry>> current, Listener listener) {
+  RetainedView(Object lock, RetainedTopics current, Listener listener) {
     this.lock = lock;
     this.current = current;
     this.listener = listener;
@@ -73,7 +77,7 @@ public final class RetainedView {
       IdentityHashMap<RetainedEntry, @Nullable KeptEvent> shared = new IdentityHashMap<>(2);
       Function<RetainedEntry, @Nullable KeptEvent> unpack =
           entry -> shared.computeIfAbsent(entry, RetainedEntry::event);
-      return new Step(events(before, unpack), events(entries(topic), unpack));
+      return new Step(events(before, unpack), events(current.get(topic), unpack));
     }
   }
 
@@ -82,33 +86,34 @@ public final class RetainedView {
     hasOverflowed = false;
   }
 
-  /** Returns a topic's events, newest first. */
-  public List<KeptEvent> get(Uri topic) {
-    return events(entries(topic), RetainedEntry::event);
+  /** Returns a topic's newest visible value, or null. */
+  public @Nullable Value get(Uri topic, Predicate<KeptEvent> isVisible) {
+    return get(topic, current.get(topic), isVisible);
   }
 
-  /** Returns the stamp of an event that {@link #get} has returned, or 0 if the event is gone. */
-  public long stampOf(KeptEvent event) {
-    for (RetainedEntry entry : entries(event.topic())) {
-      KeptEvent kept = entry.event();
-      if (kept != null && kept.id() == event.id()) {
-        return entry.stamp();
+  /**
+   * Returns a value without a search of the table.
+   *
+   * @param read entries that the table has had since this view last advanced. A writer saves them
+   *     here before it replaces them, so they are this view's entries unless it has saved others.
+   */
+  @Nullable Value get(Uri topic, List<RetainedEntry> read, Predicate<KeptEvent> isVisible) {
+    List<RetainedEntry> entries;
+    synchronized (lock) {
+      entries = outdated.getOrDefault(topic, read);
+    }
+    for (RetainedEntry entry : entries) {
+      KeptEvent event = entry.event();
+      if (event != null && isVisible.test(event)) {
+        return new Value(event, entry.stamp());
       }
     }
-    return 0;
+    return null;
   }
 
-  private List<RetainedEntry> entries(Uri topic) {
-    synchronized (lock) {
-      return outdated.getOrDefault(topic, current.getOrDefault(topic, List.of()));
-    }
-  }
-
-  /** Returns the next topic in sorted order, or null. */
-  public @Nullable Uri after(Uri topic) {
-    synchronized (lock) {
-      return current.higherKey(topic);
-    }
+  /** Returns a cursor before the first topic of a pattern. */
+  public RetainedCursor cursor(MatchPolicy match, Uri pattern) {
+    return new RetainedCursor(this, current, match, pattern);
   }
 
   private static List<KeptEvent> events(

@@ -92,18 +92,20 @@ final class TopicIndex {
   /**
    * Returns the topics that match a wildcard pattern or a filter, and a few that do not.
    *
-   * @return null if so many topics may match that it is faster to read the sorted table
+   * @return null if more than {@code limit} topics may match, or so many that it is faster to read
+   *     the sorted table
    */
-  @Nullable Set<Uri> candidates(MatchPolicy match, Uri pattern) {
+  @Nullable Set<Uri> candidates(MatchPolicy match, Uri pattern, int limit) {
     Signature wanted = Signature.of(match, pattern);
     long bytes = wanted.bytes;
     long mask = wanted.mask;
     Table current = table;
     long[] signatures = current.signatures;
+    int foundMax = Math.min(limit, signatures.length / 16);
     Set<Uri> found = new LinkedHashSet<>();
     for (int slot = 0; slot < signatures.length; slot++) {
       Uri topic = (signatures[slot] & mask) == bytes ? current.topics[slot] : null;
-      if (topic != null && found.add(topic) && found.size() > signatures.length / 16) {
+      if (topic != null && found.add(topic) && found.size() > foundMax) {
         return null;
       }
     }

@@ -53,6 +53,10 @@ class LiveStateSimulationTest {
 
   private static final class Run {
     private static final int NODES = 3;
+
+    /** With so many topics, a leading wildcard uses the index. */
+    private static final int UNWATCHED_TOPICS = 70;
+
     private static final Uri REALM = Uri.of("realm1");
     private static final List<String> USERS = List.of("al", "bo");
     private static final List<String> TOPICS =
@@ -62,6 +66,7 @@ class LiveStateSimulationTest {
             new Target("com.", MatchPolicy.PREFIX),
             new Target("com.a", MatchPolicy.PREFIX),
             new Target("com..x", MatchPolicy.WILDCARD),
+            new Target("..x", MatchPolicy.WILDCARD),
             new Target("com.a.x", MatchPolicy.EXACT));
 
     private final RandomGenerator random;
@@ -112,6 +117,10 @@ class LiveStateSimulationTest {
         clients.add(new Client(place, pick(USERS), pick(TARGETS)));
         clients.getLast().watch();
       }
+      for (int i = 0; i < UNWATCHED_TOPICS; i++) {
+        clients.getFirst().request(16, "{'retain': true}, 'net.t" + i + "', [0]");
+      }
+      cluster.run();
       for (int round = 0; round < 2; round++) {
         for (int i = 0; i < 60; i++) {
           act(pick(clients));
