@@ -679,6 +679,22 @@
     - client.sees: {handle: events, args: [2]}
     - client.saw: {type: event, times: 3}
 
+- name: writes_without_a_map
+  rules: [M3, M4]
+  nodes: [a]
+  steps:
+    - connect: {}
+    - client.write: {topic: app.$play.a, args: [5], revision: 5}
+    - client.write: {topic: app.$play.a, args: [4], revision: 4, expect: {error: {uri: starling.error.stale_revision}}}
+    - client.write: {topic: app.$play.b, args: [1], revision: 1}
+    - client.write: {topic: app.$play.b, revision: 2}
+    - client.write: {topic: app.$play.b, args: [1], revision: 1, expect: {error: {uri: starling.error.stale_revision}}}
+    - client.write: {topic: app.$play.c, args: [2], ttl: 1, stored: false}
+    - client.watch: {handle: map, topic: app.$play.}
+    - client.sees: {handle: map, status: live, values: {app.$play.a: 5}}
+    - client.write: {topic: app.$play.a, args: [6]}
+    - client.sees: {handle: map, status: live, values: {app.$play.a: 6}}
+
 - name: map_after_lost_session
   rules: [M1, M2]
   nodes: [b]

@@ -1,4 +1,4 @@
-import { connect, generateDeviceSecret, type Invocation, password, uri, watchMap } from '@starling-wamp/client'
+import { connect, deleteRetained, generateDeviceSecret, type Invocation, password, uri, watchMap } from '@starling-wamp/client'
 
 const login = password('service', process.env.SECRET ?? '')
 const app = await connect({ url: 'wss://localhost:18083/ws', realm: 'fleet', login })
@@ -17,7 +17,7 @@ async function revoke({ args: [id], details }: Invocation) {
   await app.call('starling.user.delete', ['fleet', id]).catch((error) => {
     if (error.uri !== 'starling.error.no_such_user') throw error // An earlier attempt has deleted it.
   })
-  await app.publish(`devices.${id}.status`, [], { retain: true, options: { x_retained_remove: true } })
+  await deleteRetained(app, `devices.${id}.status`)
   await owners.delete(keyOf(details.caller_authid, id))
   return true
 }

@@ -153,7 +153,7 @@ final class ScenarioDriver {
       case "cancel_task" ->
           tasks.get(handle).cancel().thenApply(it -> Map.of("state", name(it.state())));
       case "watch" -> watch(client, handle, command.text("topic"));
-      case "write" -> write(maps.get(handle), command);
+      case "write" -> write(client, command);
       case "enter" -> enter(client, command);
       default -> throw new IllegalArgumentException("unknown command " + command);
     };
@@ -297,7 +297,7 @@ final class ScenarioDriver {
     send(Map.of("type", "map", "handle", handle, "status", status, "values", map.toMap()));
   }
 
-  private static CompletableFuture<?> write(LiveMap<Object> map, Command command) {
+  private CompletableFuture<?> write(WampClient client, Command command) {
     String topic = command.text("topic");
     Map<?, ?> fields = command.fields();
     UnaryOperator<PublishRequest> options =
@@ -308,6 +308,12 @@ final class ScenarioDriver {
           return fields.get("ttl") instanceof Long ttl ? it.withTtl(Duration.ofSeconds(ttl)) : it;
         };
     List<?> args = command.list("args");
+    if (!fields.containsKey("handle")) {
+      return args.isEmpty()
+          ? client.deleteRetained(topic, options)
+          : client.setRetained(topic, args.getFirst(), options);
+    }
+    LiveMap<Object> map = maps.get(command.text("handle"));
     return (args.isEmpty() ? map.delete(topic, options) : map.set(topic, args.getFirst(), options))
         .thenApply(_ -> Collections.singletonMap("value", map.get(topic)));
   }

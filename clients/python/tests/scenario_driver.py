@@ -204,9 +204,12 @@ class Driver:
 
         await values.on_change(on_change)
 
-    async def op_write(self, _: starling_wamp.Client, command: Json) -> Json:
-        values, topic = self._maps[command['handle']], command['topic']
-        options = pick(command, 'revision', 'ttl', 'stored')
+    async def op_write(self, app: starling_wamp.Client, command: Json) -> Json | None:
+        topic, options = command['topic'], pick(command, 'revision', 'ttl', 'stored')
+        if 'handle' not in command:
+            write = app.set_retained if 'args' in command else app.delete_retained
+            return await write(topic, *command.get('args', []), **options)
+        values = self._maps[command['handle']]
         await (values.set(topic, *command['args'], **options) if 'args' in command else values.delete(topic, **options))
         return {'value': values.get(topic)}
 

@@ -53,6 +53,15 @@ async def test_a_router_without_live_state_gives_an_incomplete_map(app, peer, na
         await values.delete(name)
 
 
+def test_the_blocking_client_writes_without_a_map(starling_node, name):
+    with blocking.connect(starling_node.url, realm='realm1') as app:
+        app.set_retained(f'{name}.a', None, ttl='1h')
+        app.set_retained(f'{name}.b', [1, 2])
+        app.set_retained(f'{name}.c', 3)
+        app.delete_retained(f'{name}.c', stored=False)
+        assert app.watch_map(f'{name}.', match='prefix').copy() == {f'{name}.a': None, f'{name}.b': [1, 2]}
+
+
 def test_the_blocking_client_has_maps(starling_node, name):
     with blocking.connect(starling_node.url, realm='realm1') as app:
         values = app.watch_map(name)

@@ -5,10 +5,12 @@ import {
   attachTask,
   connect,
   cryptosign,
+  deleteRetained,
   listTasks,
   readHistory,
   reject,
   retryAfter,
+  setRetained,
   startTask,
   taskOf,
   ticket,
@@ -188,7 +190,12 @@ export function createDriver(emit) {
         emit({ type: 'map', handle, status: map.status, values: Object.fromEntries(map.values) }),
       )
     },
-    async write(_, { handle, topic, args, revision, ttl, stored }) {
+    async write(app, { handle, topic, args, revision, ttl, stored }) {
+      if (!handle) {
+        return args
+          ? setRetained(app, topic, args[0], { revision, ttl, stored })
+          : deleteRetained(app, topic, { revision })
+      }
       const map = handles.get(handle)
       await (args ? map.set(topic, args[0], { revision, ttl, stored }) : map.delete(topic, { revision }))
       return { value: map.get(topic) ?? null }

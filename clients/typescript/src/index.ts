@@ -8,10 +8,12 @@ export { type Dispatched, RequestError, reject, retryAfter, WampError } from './
 export { type HistoryOptions, type HistoryPage, readHistory } from './history.js'
 export { cookie, cryptosign, password, ticket, wampcra } from './logins.js'
 export {
+  deleteRetained,
   type LiveMap,
   type MapKey,
   type MapSource,
   type MapStatus,
+  setRetained,
   type WriteOptions,
   watchMap,
 } from './map.js'

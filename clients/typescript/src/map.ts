@@ -67,6 +67,53 @@ export function watchMap<T = Value, Sent = T>(
   })
 }
 
+/** Writes a topic's retained value without watching it. A typed topic supplies the value's type. */
+export function setRetained<Sent = Value>(
+  client: Client,
+  key: string | Pick<MapSource<unknown, Sent>, 'uri' | 'publish'>,
+  value: Sent,
+  options: WriteOptions<Duration> = {},
+  ...surplus: never[]
+): Promise<void> {
+  return write(client, key, [value], options, surplus)
+}
+
+/** Removes a topic's retained value without watching it. */
+export function deleteRetained(
+  client: Client,
+  key: MapKey,
+  options: Omit<WriteOptions, 'ttl'> = {},
+  ...surplus: never[]
+): Promise<void> {
+  return write(client, key, undefined, options, surplus)
+}
+
+async function write(
+  client: Client,
+  key: MapKey,
+  args: [unknown] | undefined,
+  given: WriteOptions<Duration>,
+  surplus: unknown[],
+): Promise<void> {
+  checkOptions(WRITE_OPTIONS, given, surplus)
+  const { revision, ttl, stored = true, signal } = given
+  const seconds = typeof ttl === 'string' ? Math.ceil(milliseconds('ttl', ttl) / 1000) : ttl
+  if (!Number.isInteger(revision ?? 0) || !Number.isInteger(seconds ?? 1) || (seconds ?? 1) < 1) {
+    throw new TypeError('revision must be an integer, and ttl a positive integer')
+  }
+  const options = {
+    x_retained_stored: stored,
+    x_retained_remove: !args || undefined,
+    x_retained_revision: revision,
+    _retained_ttl: seconds,
+  }
+  await client.publish(topicOf(key), args, { retain: true, excludeMe: false, signal, options })
+}
+
+function topicOf(key: MapKey): string {
+  return typeof key === 'string' ? key : key.uri
+}
+
 class MapHandle<T, Sent> extends Handle implements LiveMap<T, Sent> {
   readonly values = new Map<string, T>()
   status: MapStatus = 'stale'
@@ -96,15 +143,17 @@ class MapHandle<T, Sent> extends Handle implements LiveMap<T, Sent> {
   }
 
   get(key: MapKey): T | undefined {
-    return this.values.get(typeof key === 'string' ? key : key.uri)
+    return this.values.get(topicOf(key))
   }
 
-  set(key: MapKey, value: Sent, options: WriteOptions<Duration> = {}, ...surplus: never[]): Promise<void> {
-    return this.#write(key, [value], options, surplus)
+  async set(key: MapKey, value: Sent, options?: WriteOptions<Duration>, ...surplus: never[]): Promise<void> {
+    await setRetained(this.#client, this.#checked(key), value, options, ...surplus)
+    await this.#updating
   }
 
-  delete(key: MapKey, options: WriteOptions = {}, ...surplus: never[]): Promise<void> {
-    return this.#write(key, undefined, options, surplus)
+  async delete(key: MapKey, options?: WriteOptions, ...surplus: never[]): Promise<void> {
+    await deleteRetained(this.#client, this.#checked(key), options, ...surplus)
+    await this.#updating
   }
 
   onChange(listener: (topics: readonly string[]) => unknown, only?: string): () => void {
@@ -129,25 +178,12 @@ class MapHandle<T, Sent> extends Handle implements LiveMap<T, Sent> {
     this.#updating ??= this.#update()
   }
 
-  async #write(key: MapKey, args: [Sent] | undefined, given: WriteOptions<Duration>, surplus: unknown[]) {
-    checkOptions(WRITE_OPTIONS, given, surplus)
-    const { revision, ttl, stored = true, signal } = given
-    const topic = typeof key === 'string' ? key : key.uri
+  #checked(key: MapKey): string {
+    const topic = topicOf(key)
     if (!matches(this.#source, topic)) {
       throw new TypeError(`${topic} is not a topic of the map ${this.#source.uri}`)
     }
-    const seconds = typeof ttl === 'string' ? Math.ceil(milliseconds('ttl', ttl) / 1000) : ttl
-    if (!Number.isInteger(revision ?? 0) || !Number.isInteger(seconds ?? 1) || (seconds ?? 1) < 1) {
-      throw new TypeError('revision must be an integer, and ttl a positive integer')
-    }
-    const options = {
-      x_retained_stored: stored,
-      x_retained_remove: !args || undefined,
-      x_retained_revision: revision,
-      _retained_ttl: seconds,
-    }
-    await this.#client.publish(topic, args, { retain: true, excludeMe: false, signal, options })
-    await this.#updating
+    return topic
   }
 
   async #update(): Promise<void> {

@@ -13,7 +13,7 @@ from ._durations import Duration, to_seconds
 from ._errors import ClientClosed
 from ._events import EventStream, GapHandler, Inbox, Loader, Subscription
 from ._history import HistoryPage
-from ._map import LiveMap
+from ._map import LiveMap, delete_retained, set_retained
 from ._presence import Membership, PresenceChange, PresenceWatch
 from ._procedures import Declaration, Registration
 from ._runtime import Runtime, Settings, Token
@@ -287,6 +287,22 @@ class Client:
     async def watch_map(self, topic: str, *, match: Match = 'exact') -> LiveMap[Any]:
         """Loads the first arguments of the retained events, and keeps them up to date."""
         return await LiveMap(self._runtime, topic, match, lambda event: next(iter(event.args), None))._loaded()
+
+    async def set_retained(
+        self,
+        topic: str,
+        value: object,
+        *,
+        revision: int | None = None,
+        ttl: Duration | None = None,
+        stored: bool = True,
+    ) -> None:
+        """Writes a topic's retained value without watching it. The options are those of `LiveMap.set`."""
+        await set_retained(self._runtime, topic, value, revision, ttl, stored)
+
+    async def delete_retained(self, topic: str, *, revision: int | None = None, stored: bool = True) -> None:
+        """Removes a topic's retained value without watching it."""
+        await delete_retained(self._runtime, topic, revision, stored)
 
     async def join(self, room: str, state: Mapping[str, Any] | None = None) -> Membership:
         """Joins a presence room."""

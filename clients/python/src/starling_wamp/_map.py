@@ -17,6 +17,27 @@ MapStatus = Literal['live', 'stale', 'incomplete', 'ended']
 MapListener = Callable[[Set[str]], object]
 
 
+async def set_retained(
+    runtime: Runtime, topic: str, value: object, revision: int | None, ttl: Duration | None, stored: bool
+) -> None:
+    if isinstance(ttl, str | datetime.timedelta):
+        ttl = math.ceil(to_seconds(ttl))
+    if ttl is not None and (not isinstance(ttl, int) or ttl < 1):
+        raise ValueError('ttl must be a positive integer')
+    await _write(runtime, topic, [value], revision, stored, _retained_ttl=ttl)
+
+
+async def delete_retained(runtime: Runtime, topic: str, revision: int | None, stored: bool) -> None:
+    await _write(runtime, topic, [], revision, stored, x_retained_remove=True)
+
+
+async def _write(
+    runtime: Runtime, topic: str, args: list[object], revision: int | None, stored: bool, **more: Any
+) -> None:
+    options = _calls.given(x_retained_revision=revision, x_retained_stored=stored, **more)
+    await _calls.publish(runtime, Topic(topic, retain=True, exclude_me=False, options=options), args, {})
+
+
 class LiveMap(Mapping[str, T]):
     """The retained values of a pattern, by topic. Any thread can read it."""
 
@@ -69,14 +90,10 @@ class LiveMap(Mapping[str, T]):
         self, topic: str, value: T, *, revision: int | None = None, ttl: Duration | None = None, stored: bool = True
     ) -> None:
         """Writes a value, which expires after `ttl` seconds. With `stored`, waits for up to two disks."""
-        if isinstance(ttl, str | datetime.timedelta):
-            ttl = math.ceil(to_seconds(ttl))
-        if ttl is not None and (not isinstance(ttl, int) or ttl < 1):
-            raise ValueError('ttl must be a positive integer')
-        await self._write(topic, [value], revision, stored, _retained_ttl=ttl)
+        await set_retained(self._runtime, self._checked(topic), value, revision, ttl, stored)
 
     async def delete(self, topic: str, *, revision: int | None = None, stored: bool = True) -> None:
-        await self._write(topic, [], revision, stored, x_retained_remove=True)
+        await delete_retained(self._runtime, self._checked(topic), revision, stored)
 
     async def stop(self) -> None:
         """Stops following the cluster. The map keeps its last values."""
@@ -98,14 +115,13 @@ class LiveMap(Mapping[str, T]):
             raise
         return self
 
-    async def _write(self, topic: str, args: list[T], revision: int | None, stored: bool, **more: Any) -> None:
+    def _checked(self, topic: str) -> str:
         pattern = self._replica.topic
         parts = dict(enumerate(pattern.split('.')))
         blanked = '.'.join('' if parts.get(index) == '' else part for index, part in enumerate(topic.split('.')))
         if not (topic.startswith(pattern) if self._replica.match == 'prefix' else blanked == pattern):
             raise ValueError(f'{topic} is not a topic of the map {pattern}')
-        options = _calls.given(x_retained_revision=revision, x_retained_stored=stored, **more)
-        await _calls.publish(self._runtime, Topic(topic, retain=True, exclude_me=False, options=options), args, {})
+        return topic
 
     def _on_change(self, topic: str | None) -> None:
         for topics in self._unreported:

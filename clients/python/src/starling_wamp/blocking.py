@@ -256,6 +256,8 @@ class Client(_Handle[_client.Client]):
     """A connected client. It closes at the end of its `with` block, or else when the program exits."""
 
     publish = _waiting(_client.Client.publish)
+    set_retained = _waiting(_client.Client.set_retained)
+    delete_retained = _waiting(_client.Client.delete_retained)
     list_tasks = _waiting(_client.Client.list_tasks)
     add_testament = _waiting(_client.Client.add_testament)
     flush_testaments = _waiting(_client.Client.flush_testaments)

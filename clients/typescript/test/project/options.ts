@@ -8,11 +8,12 @@ import {
   type LiveMap,
   type QueueLimits,
   type StartTaskOptions,
+  setRetained,
   startTask,
   type WriteOptions,
 } from '@starling-wamp/client'
 import { startNode, type TestNode, type TestNodeOptions } from '@starling-wamp/client/testing'
-import type { TypedCallOptions } from '@starling-wamp/client/typed'
+import type { TypedCallOptions, TypedTopic } from '@starling-wamp/client/typed'
 
 type Numeric<Time extends number | undefined> = Time
 
@@ -28,6 +29,8 @@ export type Times = [
   Numeric<WriteOptions['ttl']>,
 ]
 
+declare const price: TypedTopic<'prices.tea', number>
+
 export async function passBoth(client: ClientOptions, call: CallOptions, map: LiveMap<string>) {
   const withUnit: CallOptions<Duration> = { timeout: '5s' }
   const app = await connect(client)
@@ -35,6 +38,10 @@ export async function passBoth(client: ClientOptions, call: CallOptions, map: Li
   await app.call('a', [], call)
   await app.call('a', [], withUnit)
   await map.set('a', 'b', { ttl: '1h' })
+  await setRetained(app, 'a', 'b', { ttl: '1h' })
+  await setRetained(app, price, 3)
+  // @ts-expect-error A typed topic decides the type of its value.
+  await setRetained(app, price, 'free')
   await startTask(app, 'a', [], { delay: '5s' })
   await (await startNode({ startTimeout: '1m' })).connect({ silenceTimeout: '5s' })
 }

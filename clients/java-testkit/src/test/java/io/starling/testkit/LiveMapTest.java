@@ -11,6 +11,7 @@ import io.starling.client.typed.TopicTemplate;
 import io.starling.client.typed.ValueType;
 import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -47,6 +48,18 @@ class LiveMapTest {
     assertThat(cards.status()).isEqualTo(LiveMap.Status.LIVE);
     assertThatThrownBy(() -> cards.delete("a").join())
         .hasMessageContaining("not a topic of the map");
+  }
+
+  @Test
+  void aListOrNullIsWrittenAsOneValueWithoutAMap(WampClient client) {
+    client.setRetained("one.list", List.of("a", "b")).join();
+    client.setRetained("one.null", null).join();
+    client.setRetained("one.removed", 1).join();
+    client.deleteRetained("one.removed").join();
+
+    SubscribeRequest pattern = SubscribeRequest.to("one.").withMatch(MatchPolicy.PREFIX);
+    assertThat(client.watchMap(pattern, event -> event.args().toString()).join().toMap())
+        .isEqualTo(Map.of("one.list", "[[a, b]]", "one.null", "[null]"));
   }
 
   @Test

@@ -1,9 +1,7 @@
 package io.starling.client;
 
-import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,22 +28,23 @@ public final class LiveMap<T extends @Nullable Object> {
     ENDED
   }
 
-  private final ClientCore core;
+  private final WampClient client;
   private final MapReplica<T> replica;
   private final Subscription subscription;
 
-  private LiveMap(ClientCore core, MapReplica<T> replica, Subscription subscription) {
-    this.core = core;
+  private LiveMap(WampClient client, MapReplica<T> replica, Subscription subscription) {
+    this.client = client;
     this.replica = replica;
     this.subscription = subscription;
   }
 
   static <T extends @Nullable Object> CompletableFuture<LiveMap<T>> open(
-      ClientCore core, SubscribeRequest pattern, Function<Event, T> reader) {
+      WampClient client, ClientCore core, SubscribeRequest pattern, Function<Event, T> reader) {
     MapReplica<T> replica = new MapReplica<>(core, reader);
     return core.verbs()
         .subscribe(pattern, replica)
-        .thenCompose(made -> replica.loaded.thenApply(done -> new LiveMap<>(core, replica, made)));
+        .thenCompose(
+            made -> replica.loaded.thenApply(done -> new LiveMap<>(client, replica, made)));
   }
 
   /** Returns a topic's value, or null. */
@@ -78,7 +77,7 @@ public final class LiveMap<T extends @Nullable Object> {
 
   /** Writes a value with options, such as {@link PublishRequest#withRevision}. */
   public CompletableFuture<Void> set(String topic, T value, UnaryOperator<PublishRequest> options) {
-    return write(PublishRequest.to(topic).withArgs(Collections.singletonList(value)), options);
+    return client.setRetained(checked(topic), value, options);
   }
 
   /** Removes a value, and completes when the removal is stored like a write. */
@@ -88,8 +87,7 @@ public final class LiveMap<T extends @Nullable Object> {
 
   /** Removes a value with options, such as {@link PublishRequest#withRevision}. */
   public CompletableFuture<Void> delete(String topic, UnaryOperator<PublishRequest> options) {
-    return write(
-        PublishRequest.to(topic), it -> options.apply(it).retaining(RetainedState.REMOVE, true));
+    return client.deleteRetained(checked(topic), options);
   }
 
   /** Stops following the cluster. The map keeps its last values. */
@@ -98,17 +96,15 @@ public final class LiveMap<T extends @Nullable Object> {
     return subscription.unsubscribe();
   }
 
-  private CompletableFuture<Void> write(
-      PublishRequest bare, UnaryOperator<PublishRequest> options) {
+  private String checked(String topic) {
     String pattern = subscription.topic();
     String[] parts = pattern.split("\\.", -1);
-    String[] given = bare.topic().split("\\.", -1);
+    String[] given = topic.split("\\.", -1);
     Arrays.setAll(given, i -> i < parts.length && parts[i].isEmpty() ? "" : given[i]);
     boolean isPrefix = subscription.match() == MatchPolicy.PREFIX;
-    if (isPrefix ? !bare.topic().startsWith(pattern) : !Arrays.equals(given, parts)) {
-      throw new IllegalArgumentException(bare.topic() + " is not a topic of the map " + pattern);
+    if (isPrefix ? !topic.startsWith(pattern) : !Arrays.equals(given, parts)) {
+      throw new IllegalArgumentException(topic + " is not a topic of the map " + pattern);
     }
-    PublishRequest request = bare.withStored(true).withPublisherIncluded();
-    return core.verbs().publish(options.apply(request)).thenAccept(id -> {});
+    return topic;
   }
 }

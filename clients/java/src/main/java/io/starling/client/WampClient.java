@@ -6,10 +6,12 @@ import io.starling.client.transport.Connector;
 import io.starling.client.transport.ConnectorSettings;
 import io.starling.client.transport.Endpoint;
 import io.starling.client.transport.NettyConnector;
+import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -382,7 +384,39 @@ public final class WampClient implements AutoCloseable {
    */
   public <T extends @Nullable Object> CompletableFuture<LiveMap<T>> watchMap(
       SubscribeRequest pattern, Function<Event, T> reader) {
-    return LiveMap.open(core, pattern, reader);
+    return LiveMap.open(this, core, pattern, reader);
+  }
+
+  /**
+   * Writes a topic's retained value without watching it. Completes when the value is on two disks,
+   * or on one if its node is alone.
+   */
+  public CompletableFuture<Void> setRetained(String topic, @Nullable Object value) {
+    return setRetained(topic, value, UnaryOperator.identity());
+  }
+
+  /** Writes a retained value with options, such as {@link PublishRequest#withRevision}. */
+  public CompletableFuture<Void> setRetained(
+      String topic, @Nullable Object value, UnaryOperator<PublishRequest> options) {
+    return write(PublishRequest.to(topic).withArgs(Collections.singletonList(value)), options);
+  }
+
+  /** Removes a topic's retained value, and completes when the removal is stored like a write. */
+  public CompletableFuture<Void> deleteRetained(String topic) {
+    return deleteRetained(topic, UnaryOperator.identity());
+  }
+
+  /** Removes a retained value with options, such as {@link PublishRequest#withRevision}. */
+  public CompletableFuture<Void> deleteRetained(
+      String topic, UnaryOperator<PublishRequest> options) {
+    return write(
+        PublishRequest.to(topic), it -> options.apply(it).retaining(RetainedState.REMOVE, true));
+  }
+
+  private CompletableFuture<Void> write(
+      PublishRequest bare, UnaryOperator<PublishRequest> options) {
+    return publish(options.apply(bare.withStored(true).withPublisherIncluded()))
+        .thenAccept(id -> {});
   }
 
   /** Returns this client's access to tasks, which are calls that outlive their caller. */
