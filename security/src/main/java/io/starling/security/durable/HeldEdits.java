@@ -98,7 +98,15 @@ public final class HeldEdits {
         all.add(new HeldEdit(realm.uri(), present, wanted));
       }
     }
-    return all;
+    return all.stream().filter(this::isDeclared).toList();
+  }
+
+  /** A node of an older version leaves the note when it reverts the configuration. */
+  private boolean isDeclared(HeldEdit edit) {
+    HistorySettings declared = StoredHistories.lastDeclared(store, edit.realm(), edit.name());
+    boolean onlySetsTime = edit.present().withExplicitTime().equals(edit.wanted());
+    return Objects.equals(declared, edit.wanted())
+        || (onlySetsTime && declared != null && declared.expiresUnread());
   }
 
   /** Applies an edit, unless its history has changed since. */

@@ -154,6 +154,12 @@ final class StoredHistories {
     return noted != null && declared.equals(noted.withExplicitTime());
   }
 
+  /** Returns a history as the last edit of any node has it; null if that has none. */
+  static @Nullable HistorySettings lastDeclared(Store store, Uri realm, String name) {
+    Key routing = new Key(realm.text(), EntryForms.ROUTING, "");
+    return noted(store.get(PastDeclarations.edit(routing))).get(name);
+  }
+
   private static Map<String, HistorySettings> noted(@Nullable Entry note) {
     RoutingSettings routing = EntryForms.notedRouting(note);
     return routing == null ? Map.of() : Histories.byName(routing.eventHistory());

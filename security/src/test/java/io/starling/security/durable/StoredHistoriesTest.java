@@ -33,6 +33,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Histories that are changed one by one, on two nodes, beside what configurations say of them. */
 class StoredHistoriesTest {
@@ -81,13 +83,17 @@ class StoredHistoriesTest {
     /** Starts again with a configuration that has some histories. */
     void restartWith(HistorySettings... histories) throws IOException {
       restart();
+      declare(histories);
+      durable.heldEdits().all().forEach(durable.heldEdits()::release);
+    }
+
+    void declare(HistorySettings... histories) {
       RealmSettings routing = RealmSettings.lenient(SHOP).withHistories(List.of(histories));
       durable.declare(
           RealmDocuments.read(
                   List.of(new RealmDocuments.Document(Map.of("uri", SHOP.text()), routing)),
                   (text, methods) -> List.of())
               .realms());
-      durable.heldEdits().all().forEach(durable.heldEdits()::release);
     }
 
     void tell(Node other) {
@@ -240,6 +246,21 @@ class StoredHistoriesTest {
 
     assertBothHave(durable(2).withExplicitTime());
     assertThat(RoutingDocument.history(durable(1))).containsEntry("time", 604_800_000L);
+  }
+
+  /** A node that does not know held edits leaves their notes when it reverts the file. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRevertedEditIsNeverAppliedAlthoughItsNoteRemains(boolean isRemoval) throws IOException {
+    here.restartWith(durable(10));
+    here.declare(isRemoval ? history("a", 1) : durable(5));
+    Entry note = here.store.view().entries("", "held_history").findFirst().orElseThrow();
+    here.declare(durable(10));
+    here.store.commit(new Transaction().put(note.key(), Cell.WHOLE, note.value())).join();
+
+    here.restartWith(durable(10));
+
+    assertBothHave(durable(10));
   }
 
   @Test
