@@ -59,7 +59,9 @@ public final class HeldEditReview {
     if (!losses.isEmpty()) {
       return Optional.of("the edit would discard " + PartialDocument.some(losses));
     }
-    return isCounted ? Optional.empty() : Optional.of("a node cannot count the history's events");
+    return isCounted
+        ? Optional.empty()
+        : Optional.of("a slow or outdated node cannot count the events until a later reload");
   }
 
   /** Returns what to do about each edit that is still held, by its realm and history. */
