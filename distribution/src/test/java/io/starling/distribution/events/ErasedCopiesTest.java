@@ -137,6 +137,25 @@ class ErasedCopiesTest {
   }
 
   @Test
+  void erasuresDoNotWaitForLargeQueuesToBeRewritten() throws IOException {
+    subscribe("device", "address");
+    subscribe("camera", "image");
+    publish("address", "secret");
+    for (int i = 0; i < 100; i++) {
+      publish("image", "x".repeat(100_000));
+    }
+    publish("image", "last image");
+    eventually(() -> assertThat(files("mqtt-sessions").contains("last image")).isTrue());
+
+    CallResult erased = erase("topic", "address");
+
+    assertThat(erased.kwargs().toString()).contains("not erased", "MQTT session journal");
+    publish("address", "after");
+    assertThat(receiveUntil("device", "after")).doesNotContain("secret");
+    eventually(() -> assertThat(files("mqtt-sessions").contains("secret")).isFalse());
+  }
+
+  @Test
   void theCopiesThatRemainAreNamed() {
     Map<String, ?> entry = Map.of("uri", "com.sold", "durable", true, "dead_letter", "com.dead");
     long sold = publish("com.sold", "secret");

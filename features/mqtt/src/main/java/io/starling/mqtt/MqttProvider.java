@@ -40,7 +40,9 @@ public final class MqttProvider implements FeatureProvider<MqttSettings> {
             node.messaging(),
             node.endpoints(),
             erasures);
-    erasures.purgeWith(new JournalPurger(sessions, erasures, node.realms()));
+    JournalPurger purger = new JournalPurger(sessions, erasures, node.realms());
+    erasures.purgeWith(purger);
+    erasures.warnOf(_ -> purger.remains());
     return new MqttFeature(
         node,
         sessions,

@@ -138,9 +138,14 @@ public final class Eraser implements Erasures, AutoCloseable {
       thread.execute(this::run);
       if (isRepeating.compareAndSet(false, true)) {
         Duration pause = Duration.ofSeconds(REPEAT_SECONDS);
-        Future<?> _ = Periodic.on(thread, "events-erasure", pause, pause, this::run);
+        Future<?> _ = Periodic.on(thread, "events-erasure", pause, pause, this::repeat);
       }
     }
+  }
+
+  private void repeat() {
+    run();
+    purgers.forEach(Purger::purgeDeferred);
   }
 
   private void run() {

@@ -18,13 +18,18 @@ public interface Erasures {
   Erasures NONE = new Erasures() {};
 
   /** Removes a feature's erased copies from this node's disk. */
-  @FunctionalInterface
   interface Purger {
     /**
      * Waits until the copies are gone, and returns their number. It is called again after a
      * failure, and must be cheap if the {@link Erasures#version} is one that it has finished.
      */
     long purge() throws IOException;
+
+    /**
+     * Continues the work that {@link #purge} has deferred because it takes too long. It is called
+     * periodically on the same thread, and does not wait for the copies.
+     */
+    void purgeDeferred();
   }
 
   /** Names the copies that a feature cannot erase. */
