@@ -2,12 +2,10 @@ package io.starling.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.client.PublishRequest;
+import io.starling.administration.HistoryReader;
 import io.starling.client.WampClient;
 import io.starling.contract.Member.Reply;
 import io.starling.kit.document.DocumentKind.Scope;
-import io.starling.wamp.uri.MatchPolicy;
-import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,17 +47,14 @@ final class ApplyRules {
 
   /** The document's readers of histories say which events can wait for it. */
   static void discardsOnlyByForce(Example example) {
-    example.load();
-    boolean hasBacklog = false;
-    try (WampClient user = example.site().join(Site.REALM, "user")) {
-      var feature = example.site().a.feature(example.provider());
-      for (var reader : feature.historyReaders(Uri.of(Site.REALM))) {
-        String topic = reader.topic() + (reader.match() == MatchPolicy.PREFIX ? "sold" : "");
-        user.publish(PublishRequest.to(topic).withAcknowledge()).join();
-        hasBacklog = true;
-      }
+    try (LargeHistory history = new LargeHistory(example)) {
+      List<HistoryReader> readers = history.loadReaders();
+      readers.forEach(reader -> history.publishFor(reader, 1));
+      checkPruning(example, !readers.isEmpty());
     }
+  }
 
+  private static void checkPruning(Example example, boolean hasBacklog) {
     Reply pruned = apply(example, fileWith(example), PRUNE);
 
     if (hasBacklog) {

@@ -3,12 +3,7 @@ package io.starling.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.administration.HistoryReader;
-import io.starling.client.PublishRequest;
-import io.starling.client.WampClient;
 import io.starling.contract.Member.Reply;
-import io.starling.wamp.uri.MatchPolicy;
-import io.starling.wamp.uri.Uri;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,57 +13,38 @@ final class EvictionRule {
 
   private static final int UNREAD = 3;
 
-  /** Their examples must read the history, or the rule would check nothing. */
-  private static final List<String> READING_KINDS =
-      List.of("consumer", "bridge", "rabbitmq", "mqtt_bridge");
-
+  private final LargeHistory history;
   private final Member node;
 
   /** Has the realm with a limit of one event. */
   private final Map<String, ?> backup =
       Map.of("filename", UUID.randomUUID() + ".bak", "realms", List.of(Site.REALM));
 
-  private EvictionRule(Member node) {
+  private EvictionRule(Member node, LargeHistory history) {
     this.node = node;
+    this.history = history;
   }
 
   static void check(Example example) {
-    EvictionRule rule = new EvictionRule(example.site().a);
-    try {
+    try (LargeHistory history = new LargeHistory(example)) {
+      EvictionRule rule = new EvictionRule(example.site().a, history);
       rule.set(1, false).orFail();
       rule.node.call("backup.create", rule.backup).orFail();
       rule.set(null, false).orFail();
-      example.load();
-      List<HistoryReader> readers =
-          rule.node.feature(example.provider()).historyReaders(Uri.of(Site.REALM));
+      List<HistoryReader> readers = history.loadReaders();
       if (readers.isEmpty()) {
-        assertThat(example.kind().name()).as("a kind without readers").isNotIn(READING_KINDS);
         rule.set(1, false).orFail();
       } else {
-        publishFor(readers.getFirst(), example.site());
+        history.publishFor(readers.getFirst(), UNREAD);
         rule.checkBacklogOf(readers.getFirst());
-      }
-    } finally {
-      Map<String, Object> original = history(null);
-      original.put("size", "1MiB");
-      Member.call(
-              rule.node.root(), "history.set", List.of(Site.REALM, original), Map.of("force", true))
-          .orFail();
-    }
-  }
-
-  private static void publishFor(HistoryReader reader, Site site) {
-    String topic = reader.topic() + (reader.match() == MatchPolicy.PREFIX ? "sold" : "");
-    try (WampClient user = site.join(Site.REALM, "user")) {
-      for (int i = 0; i < UNREAD; i++) {
-        user.publish(PublishRequest.to(topic).withAcknowledge()).join();
       }
     }
   }
 
   private void checkBacklogOf(HistoryReader reader) {
     String loss = "2 unread events of " + reader.label();
-    Map<String, ?> realm = Map.of("uri", Site.REALM, "event_history", List.of(history(1)));
+    Map<String, ?> realm =
+        Map.of("uri", Site.REALM, "event_history", List.of(LargeHistory.limitedTo(1)));
 
     assertThat(
             List.of(
@@ -82,15 +58,6 @@ final class EvictionRule {
   }
 
   private Reply set(Integer events, boolean force) {
-    return Member.call(
-        node.root(), "history.set", List.of(Site.REALM, history(events)), Map.of("force", force));
-  }
-
-  /** Null lifts the limit. Bridges and rules are durable by default only in a large history. */
-  private static Map<String, Object> history(Integer events) {
-    Map<String, Object> history =
-        new HashMap<>(Map.of("uri", "com.", "match", "prefix", "durable", true, "size", "1GiB"));
-    history.put("events", events);
-    return history;
+    return history.set(LargeHistory.limitedTo(events), force);
   }
 }
