@@ -7,6 +7,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
+import io.starling.kit.FeatureContext;
 import io.starling.kit.testing.SmallNode;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.UnaryOperator;
 
 /** A small node with the realms {@code shop}, which needs logins, and {@code open}. */
 final class Shop implements AutoCloseable {
@@ -47,16 +49,29 @@ final class Shop implements AutoCloseable {
         - {uri: open, security_enabled: false}
       """;
 
-  final SmallNode node =
-      SmallNode.start(
-          CONFIGURATION,
-          (written, context) ->
-              new GraphqlFeature(written.section("graphql").as(GraphqlSettings.class), context));
-  final WampClient root = node.joinAsRoot();
-  final WampClient service = node.join("open", Authentication.anonymous());
+  final SmallNode node;
+  final WampClient root;
+  final WampClient service;
 
   private final HttpClient http = HttpClient.newHttpClient();
-  private final String address = node.listeners().get("http").getFirst();
+  private final String address;
+
+  Shop() {
+    this(CONFIGURATION, UnaryOperator.identity());
+  }
+
+  /** Starts a node with other settings, which must have the realm {@code open}. */
+  Shop(String configuration, UnaryOperator<FeatureContext> context) {
+    node =
+        SmallNode.start(
+            configuration,
+            (written, given) ->
+                new GraphqlFeature(
+                    written.section("graphql").as(GraphqlSettings.class), context.apply(given)));
+    root = node.joinAsRoot();
+    service = node.join("open", Authentication.anonymous());
+    address = node.listeners().get("http").getFirst();
+  }
 
   Object admin(String procedure, Object... args) {
     return root.call("starling." + procedure, args).join().value();
