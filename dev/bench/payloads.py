@@ -110,21 +110,21 @@ def start(machine: Machine, upstream: str) -> Node:
     return node
 
 
-def microseconds(case: Case, clients: Clients, requests: int) -> float:
-    clients.close_streams()
+def microseconds(case: Case, requests: int, prepare: Callable[[], None]) -> float:
+    prepare()
     before = seconds_without_compiler(case.pid)
     for _ in range(requests):
         case.request()
     return (seconds_without_compiler(case.pid) - before) / requests * 1e6
 
 
-def measure(cases: dict[str, Case], node: Node, clients: Clients, requests: int) -> dict[str, float]:
+def measure(cases: dict[str, Case], node: Node, requests: int, prepare: Callable[[], None] = lambda: None) -> dict[str, float]:
     for _ in range(WARM_UP_MAX):
         before = compiler_seconds([node.pid])
-        seconds = sum(microseconds(case, clients, requests) for case in cases.values()) * requests / 1e6
+        seconds = sum(microseconds(case, requests, prepare) for case in cases.values()) * requests / 1e6
         if compiler_seconds([node.pid]) - before < QUIET * seconds:
             break
-    rounds = [{name: microseconds(case, clients, requests) for name, case in cases.items()} for _ in range(ROUNDS)]
+    rounds = [{name: microseconds(case, requests, prepare) for name, case in cases.items()} for _ in range(ROUNDS)]
     return {name: statistics.median(costs[name] for costs in rounds) for name in cases}
 
 
@@ -155,7 +155,8 @@ def main(options: argparse.Namespace) -> None:
             clients.close_streams()
             for case in chosen.keys() - {'body', 'wamp-body'}:
                 assert cases[case].request().count(b'TEA-') >= count, case
-            costs = measure({case: cases[case] for case in chosen}, node, clients, max(1, int(options.megabytes * 1e6 / (len(payload) + OVERHEAD))))
+            requests = max(1, int(options.megabytes * 1e6 / (len(payload) + OVERHEAD)))
+            costs = measure({case: cases[case] for case in chosen}, node, requests, clients.close_streams)
             for path in options.only:
                 cost, peer = costs[path], costs[PEERS[path]]
                 print(f'| {len(payload):,} | {path} | {cost:,.0f} | {peer:,.0f} | {cost / peer:.1f} |', flush=True)

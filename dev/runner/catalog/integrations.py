@@ -45,6 +45,9 @@ TOOLS: list[Tool] = [
         'bench/payloads.py', 'Cost of a payload through the gateway, a connector and MCP, compared with WAMP',
         Smallest('feature-benchmarks', '--records 200 --megabytes 0.1', minutes=0.5, needs=[NODE, LIBRARIES, program('nginx')])),
     Script(
+        'bench/graphql_subscribers.py', 'Cost of an event to 100 GraphQL subscribers, compared with WAMP subscribers',
+        Smallest('feature-benchmarks', '--records 1 --events 2', minutes=0.5, needs=[NODE, LIBRARIES])),
+    Script(
         'scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library',
         Smallest('protocol-trials', 'examples webhooks', minutes=5, variables='EXAMPLES=^petstore.json', needs=[NODE, NPM])),
     Script(
