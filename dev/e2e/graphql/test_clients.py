@@ -23,6 +23,10 @@ def test_all_audits_of_graphql_http_pass(nodes):
     assert 'MUST: 13 of 13\nSHOULD: 23 of 23' in run('audit.mjs', nodes)
 
 
+def test_apollos_persisted_query_link_falls_back(nodes):
+    run('persisted.mjs', nodes)
+
+
 def test_an_http_api_keeps_the_paths_that_have_no_schema(nodes):
     def api(path):
         get = {'action': {'type': 'static', 'body': 'mine'}, 'response': {'on_result': {'body': '{{action.result.body}}'}}}

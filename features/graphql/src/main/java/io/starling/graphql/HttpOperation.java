@@ -55,6 +55,14 @@ final class HttpOperation {
       Pattern.compile("(?i)application/json\\s*(;\\s*charset=\"?utf-?8\"?\\s*)?;?");
   private static final Pattern ZERO_QUALITY = Pattern.compile("q=0(\\.0*)?\\s*(;|$)");
 
+  /** Clients recognize the message or the code, and then send the query's text. */
+  private static final Map<String, Object> PERSISTED_QUERY_ERROR =
+      Map.of(
+          "message",
+          "PersistedQueryNotSupported",
+          "extensions",
+          Map.of("code", "PERSISTED_QUERY_NOT_SUPPORTED", "uri", WampUris.INVALID_ARGUMENT.text()));
+
   /** Larger responses stay charged until sent. */
   private static final int SMALL = 16 << 10;
 
@@ -191,12 +199,23 @@ final class HttpOperation {
   private Request read(Body body, Memory memory) {
     try {
       body.waitsNoMore(memory);
-      return Request.of(isPost() ? Json.read(body.octets(), memory) : parameters(memory));
+      Object parameters = isPost() ? Json.read(body.octets(), memory) : parameters(memory);
+      if (isPersistedQuery(parameters)) {
+        throw Failure.invalid(List.of(PERSISTED_QUERY_ERROR));
+      }
+      return Request.of(parameters);
     } catch (MemoryRefusal refused) {
       throw refused;
     } catch (IllegalArgumentException malformed) {
       throw ApiError.invalid("invalid request: " + malformed.getMessage());
     }
+  }
+
+  private static boolean isPersistedQuery(@Nullable Object json) {
+    return json instanceof Map<?, ?> parameters
+        && parameters.get("query") == null
+        && parameters.get("extensions") instanceof Map<?, ?> extensions
+        && extensions.containsKey("persistedQuery");
   }
 
   private Map<String, @Nullable Object> parameters(Memory memory) {

@@ -127,6 +127,21 @@ class QueryTest {
   }
 
   @Test
+  void aPersistedQueryIsAnsweredSoThatTheClientSendsItsText() {
+    String extensions = "\"extensions\":{\"persistedQuery\":{\"version\":1,\"sha256Hash\":\"ab\"}}";
+
+    HttpResponse<String> hashOnly = shop.post("/graphql/open", "{" + extensions + "}");
+    HttpResponse<String> withText =
+        shop.post("/graphql/open", "{\"query\":\"{price(id: 1)}\"," + extensions + "}");
+
+    assertThat(hashOnly.statusCode()).isEqualTo(200);
+    assertThat(hashOnly.body())
+        .contains("\"message\":\"PersistedQueryNotSupported\"", "PERSISTED_QUERY_NOT_SUPPORTED");
+    assertThat(withText.body()).isEqualTo("{\"data\":{\"price\":2.5}}");
+    assertThat(shop.post("/graphql/open", "{}").statusCode()).isEqualTo(400);
+  }
+
+  @Test
   void answersRepeatedIntrospectionFields() {
     String fields = "__type(name: \"Order\") {fields {name}}";
     assertThat(shop.query("{" + aliases(2, fields) + "}")).startsWith("{'data':{'a0':{'fields'");
