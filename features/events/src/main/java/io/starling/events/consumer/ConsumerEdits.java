@@ -116,7 +116,8 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     Definition next = stored == null ? created(edit) : edited(edit, stored.content());
     check(edit, next.document(), starts);
     boolean isUnchanged = stored != null && stored.content().equals(next);
-    if (!isUnchanged && assignsUser(edit)) {
+    boolean isExported = stored == null && isFromExport(edit);
+    if (!isUnchanged && !isExported && assignsUser(edit)) {
       next = next.withProtection(Protection.ASSIGNED);
     }
     CreatorRights rights = rightsOf(edit, next);
@@ -127,6 +128,7 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     }
     // Loading an unchanged consumer locks out no callers, unless an exact grant asks for that.
     if (!next.protects()
+        && !isExported
         && mayProtect(edit, rights)
         && (!isUnchanged || rights.hasExactRegisterGrant())) {
       next = next.withProtection(Protection.CLAIMED);
@@ -161,6 +163,15 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
   private boolean isByAdministrator(Edit<Definition> edit) {
     AdminCall call = edit.call();
     return call == null || access.isAdministrator(call);
+  }
+
+  /** Returns whether an administrator's document says which protection its consumer had. */
+  private boolean isFromExport(Edit<Definition> edit) {
+    Definition given = edit.document().content();
+    return isByAdministrator(edit)
+        && given.runsAsUser()
+        && !given.isAssigned()
+        && created(edit).equals(given);
   }
 
   /** An edit does not release a consumer against which another one protects the procedure. */
@@ -219,7 +230,9 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
             && !call.flagKeyword(TAKE_OVER);
     return call == null || keepsRunAs
         ? declared
-        : declared.withCreator(access.creator(call), ConsumerAccess.role(call));
+        : declared
+            .withCreator(access.creator(call), ConsumerAccess.role(call))
+            .withProtection(Protection.NONE);
   }
 
   /**
@@ -300,18 +313,15 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     if (edit.call() != null && consumers.router().isInternalService(saved.realm(), procedure)) {
       return; // Such a service checks its callers itself.
     }
-    String rival = consumers.definitions().rivalOf(saved);
-    if (saved.protects()
-        && rival != null
-        && !consumers.definitions().isAssigned(saved.realm(), rival)) {
+    List<String> stopped = saved.protects() ? stoppedBy(edit, saved) : List.of();
+    if (!stopped.isEmpty()) {
       edit.warn(
-          "consumer "
-              + rival
-              + " also calls "
+          "these consumers of other users stop until their creators have a grant of wamp.call on"
+              + " exactly "
               + procedure
-              + ". That consumer's creator now needs a grant of wamp.call on exactly that URI,"
-              + " unless the creator is an administrator");
-    } else if (!saved.protects() && rival == null) {
+              + ": "
+              + String.join(", ", stopped));
+    } else if (!saved.protects() && consumers.definitions().rivalOf(saved) == null) {
       edit.warn(
           procedure
               + " is not protected against forged events; grant "
@@ -319,6 +329,16 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
               + " wamp.register on exactly that URI and load the consumer again, or let an"
               + " administrator change the consumer");
     }
+  }
+
+  private List<String> stoppedBy(Edit<Definition> edit, Definition protector) {
+    return consumers.definitions().in(protector.realm()).stream()
+        .filter(it -> it.document().procedure().equals(protector.document().procedure()))
+        .filter(it -> !it.name().equals(protector.name()))
+        .filter(it -> !it.creator().equals(protector.creator()))
+        .filter(it -> rightsOf(edit, it).yieldsToProtection())
+        .map(Definition::name)
+        .toList();
   }
 
   @Override

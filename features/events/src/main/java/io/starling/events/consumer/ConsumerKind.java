@@ -3,6 +3,7 @@ package io.starling.events.consumer;
 import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.Definition;
 import io.starling.events.consumer.definition.Definition.Creator;
+import io.starling.events.consumer.definition.Definition.Protection;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
@@ -31,6 +32,14 @@ final class ConsumerKind implements DocumentKind<Definition> {
   /** Says that the user was deleted, so that another user of the same name gets no consumer. */
   static final String RUN_AS_DELETED = "run_as_deleted";
 
+  static final String PROTECTION = "protection";
+
+  /** The protection of a consumer whose user no administrator has chosen. */
+  enum OwnProtection {
+    NONE,
+    CLAIMED
+  }
+
   @DocumentKeys(digits = true)
   record Keys(
       @Key(inline = true, doc = "The settings.") ConsumerDocument document,
@@ -39,7 +48,11 @@ final class ConsumerKind implements DocumentKind<Definition> {
       @Key(fallback = "all", doc = "The groups with which that user acts, separated by commas.")
           String runAsRole,
       @Key(fallback = "false", doc = "An export sets this if that user was deleted.")
-          boolean runAsDeleted) {}
+          boolean runAsDeleted,
+      @Key(
+              unset = "an administrator has chosen that user",
+              doc = "An export sets this, so that a new consumer gets the protection that it had.")
+          @Nullable OwnProtection protection) {}
 
   @Override
   public String name() {
@@ -81,11 +94,18 @@ final class ConsumerKind implements DocumentKind<Definition> {
       at.error(keyAndText[0], keyAndText[1]);
     }
     Definition declared = Definition.declared(reading.realm(), document);
-    return user == null
-        ? declared
-        : declared.withCreator(
-            new Creator(isDeleted ? Creator.Kind.REMOVED : Creator.Kind.USER, user),
-            keys.runAsRole());
+    if (user == null) {
+      return declared;
+    }
+    Creator creator = new Creator(isDeleted ? Creator.Kind.REMOVED : Creator.Kind.USER, user);
+    return declared
+        .withCreator(creator, keys.runAsRole())
+        .withProtection(
+            switch (keys.protection()) {
+              case null -> Protection.ASSIGNED;
+              case NONE -> Protection.NONE;
+              case CLAIMED -> Protection.CLAIMED;
+            });
   }
 
   @Override
@@ -104,6 +124,9 @@ final class ConsumerKind implements DocumentKind<Definition> {
     }
     if (content.creator().kind() == Creator.Kind.REMOVED) {
       fields.put(RUN_AS_DELETED, true);
+    }
+    if (content.runsAsUser() && !content.isAssigned()) {
+      fields.put(PROTECTION, content.protects() ? "claimed" : "none");
     }
     return fields;
   }

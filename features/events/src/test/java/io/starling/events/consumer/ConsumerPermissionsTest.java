@@ -193,6 +193,46 @@ class ConsumerPermissionsTest {
         .hasMessageContaining("consumer billing protects");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anExportDoesNotReleaseAConsumerThatProtectionHasStopped(boolean mayRegister) {
+    if (mayRegister) {
+      grant("eve", "wamp.register", "*");
+    }
+    call(shop.joinAs("eve"), "create", billing("name", "forger"));
+    call(shop.root(), "load", billing("run_as", "ann"));
+    List<?> exported = List.of(shop.get("billing"), shop.get("forger"));
+
+    try (ConsumerNode empty = new ConsumerNode()) {
+      call(empty.root(), "load", exported);
+      List<Object> processed = empty.work();
+      empty.history.publish(1L, Map.of());
+
+      await().until(() -> !processed.isEmpty());
+      await().until(() -> String.valueOf(empty.get("forger").get("waits")).contains("protects"));
+      assertThat(processed).containsExactly(1L);
+    }
+  }
+
+  @Test
+  void aUserCannotChooseAConsumersProtection() {
+    call(shop.joinAs("eve"), "create", billing("run_as", "eve", "protection", "claimed"));
+
+    assertThat(shop.get("billing")).containsEntry("protected", false);
+  }
+
+  @Test
+  void aLoadNamesTheConsumersThatItsProtectionStops() {
+    grantCall("ann", PROCEDURE);
+    call(shop.joinAs("eve"), "create", billing("name", "forger"));
+    call(shop.joinAs("eve"), "create", billing("name", "second"));
+    call(shop.root(), "load", billing("name", "granted", "run_as", "ann", "protection", "none"));
+
+    assertThat(String.valueOf(call(shop.root(), "load", billing()).args()))
+        .contains("forger, second")
+        .doesNotContain("granted");
+  }
+
   @Test
   void aStoredConsumerStaysUnprotectedUntilItChanges() {
     WampClient eve = shop.joinAs("eve");

@@ -131,6 +131,16 @@ public final class CreatorRights {
         && ByName.isGranted(realm, rights, Permission.REGISTER, definition.document().procedure());
   }
 
+  /** Returns whether the consumer must wait if another creator protects its procedure. */
+  public boolean yieldsToProtection() {
+    Realm realm = directory.realm(definition.realm());
+    return realm != null
+        && definition.creator().kind() == Definition.Creator.Kind.USER
+        && !definition.isAssigned()
+        && !grants.allowEverything()
+        && !ByName.isCallGranted(realm, rights, definition.document().procedure());
+  }
+
   private Decision decision() {
     long version = grants.version() + definitions.protectionVersion(); // Both only rise.
     Decision known = last;
@@ -160,7 +170,7 @@ public final class CreatorRights {
     if (authrole == null) {
       return refused(version, "does not have the role " + definition.role());
     }
-    String lack = missingGrant(realm);
+    String lack = missingGrant();
     return lack == null
         ? new Decision(
             version,
@@ -176,7 +186,7 @@ public final class CreatorRights {
     return new Decision(version, "its creator " + creator + " " + reason, "", "", Set.of(), 0);
   }
 
-  private @Nullable String missingGrant(Realm realm) {
+  private @Nullable String missingGrant() {
     ConsumerDocument document = definition.document();
     String lack = missing(Action.SUBSCRIBE, document.topic(), document.match());
     if (lack == null) {
@@ -185,7 +195,7 @@ public final class CreatorRights {
     if (lack == null && document.deadLetter() != null) {
       lack = missing(Action.PUBLISH, document.deadLetter(), MatchPolicy.EXACT);
     }
-    return lack == null ? missingExactGrant(realm, document.procedure()) : lack;
+    return lack == null ? missingExactGrant(document.procedure()) : lack;
   }
 
   private @Nullable String missing(Action action, Uri uri, MatchPolicy match) {
@@ -194,12 +204,9 @@ public final class CreatorRights {
         : "has no grant of wamp." + action.name().toLowerCase(Locale.ROOT) + " on " + uri;
   }
 
-  private @Nullable String missingExactGrant(Realm realm, Uri procedure) {
+  private @Nullable String missingExactGrant(Uri procedure) {
     String rival = definitions.rivalOf(definition);
-    if (rival == null
-        || definition.isAssigned()
-        || grants.allowEverything()
-        || ByName.isCallGranted(realm, rights, procedure)) {
+    if (rival == null || !yieldsToProtection()) {
       return null;
     }
     return "needs a grant of wamp.call on exactly "

@@ -109,13 +109,6 @@ public final class Definitions {
         : names.stream().map(found.byName::get).toList();
   }
 
-  /** Returns whether a consumer exists, and {@linkplain Definition#isAssigned is assigned}. */
-  public synchronized boolean isAssigned(Uri realm, String name) {
-    InRealm found = realms.get(realm);
-    Definition definition = found == null ? null : found.byName.get(name);
-    return definition != null && definition.isAssigned();
-  }
-
   /** Returns the name of a consumer that protects a procedure; null if there is none. */
   public @Nullable String protector(Uri realm, Uri procedure) {
     return protector(realm, procedure, _ -> true, "");
