@@ -32,6 +32,7 @@ final class ApiKind implements DocumentKind<Specification> {
   private static final Set<String> USUAL_PATHS = Set.of("/ws", "/wamp/longpoll", "/wamp/sse");
 
   private final Surroundings surroundings;
+  private final Predicate<Specification> isConfined;
 
   /** Creates the kind for use without a node, whose listeners have their default paths. */
   ApiKind() {
@@ -39,7 +40,12 @@ final class ApiKind implements DocumentKind<Specification> {
   }
 
   ApiKind(Surroundings surroundings) {
+    this(surroundings, api -> api.reach() == Specification.Reach.CONFINED);
+  }
+
+  ApiKind(Surroundings surroundings, Predicate<Specification> isConfined) {
     this.surroundings = surroundings;
+    this.isConfined = isConfined;
   }
 
   /** Returns an API as the subject of its losses. */
@@ -167,7 +173,7 @@ final class ApiKind implements DocumentKind<Specification> {
 
   @Override
   public Map<String, @Nullable Object> write(Specification api) {
-    return api.document().get();
+    return (isConfined.test(api) ? api.confined() : api).document().get();
   }
 
   @Override
@@ -256,13 +262,13 @@ final class ApiKind implements DocumentKind<Specification> {
 
   @Override
   public String encode(Document<Specification> api) {
-    return new KeptApi(api.content().since(), write(api.content())).text();
+    return api.content().kept(api.content().since()).text();
   }
 
   @Override
   public Document<Specification> decode(String id, String value, Reading reading) {
     KeptApi kept = KeptApi.of(value);
-    Specification api = reading.parse(this, kept.document()).keptAs(value, kept.since());
+    Specification api = reading.parse(this, kept.document()).keptAs(value, kept);
     return new Document<>(reading.realm(), id, api, false);
   }
 }

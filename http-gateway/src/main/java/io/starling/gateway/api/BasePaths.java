@@ -33,10 +33,12 @@ final class BasePaths {
 
   /** Returns the segments before the first parameter, each followed by a slash. */
   private static String fixedStart(PathPattern path) {
-    return path.segments().stream()
-        .takeWhile(segment -> !segment.equals(PathPattern.ANY))
-        .map(segment -> segment + "/")
-        .collect(Collectors.joining());
+    return fixedSegments(path).map(segment -> segment + "/").collect(Collectors.joining());
+  }
+
+  /** Returns the segments before the first parameter. */
+  static Stream<String> fixedSegments(PathPattern path) {
+    return path.segments().stream().takeWhile(segment -> !segment.equals(PathPattern.ANY));
   }
 
   /**

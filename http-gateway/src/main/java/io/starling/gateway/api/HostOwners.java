@@ -1,7 +1,7 @@
 package io.starling.gateway.api;
 
 import io.starling.gateway.endpoint.Endpoint;
-import io.starling.gateway.endpoint.PathTable;
+import io.starling.gateway.endpoint.PathPattern;
 import io.starling.gateway.specification.Specification;
 import io.starling.wamp.uri.Uri;
 import java.util.Collection;
@@ -12,32 +12,56 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the realm that a host belongs to: the only realm whose APIs name it. An API of the master
- * realm does not make a tenant's host shared, and no API does if the host has the tenant's name.
+ * Finds the realms that a host belongs to. Among the realms whose APIs name it, that is the one
+ * whose name it has, or else those that use more of it than {@linkplain #staysBelowRealmUri the
+ * paths with their URI}. The master realm counts only if no tenant names the host.
  *
  * <p>Threads: immutable.
  */
 final class HostOwners {
 
   private final Map<String, Set<Uri>> realmsByHost = new HashMap<>();
-  private final Set<Specification.Key> confined = new HashSet<>();
+  private final Map<String, Set<Uri>> ownersByHost = new HashMap<>();
+  private final Map<Specification.Key, Specification> withoutHost = new HashMap<>();
+  private final Predicate<Specification> isConfined;
 
-  HostOwners(Collection<Specification> apis, Uri master) {
+  HostOwners(Collection<Specification> apis, Uri master, Predicate<Specification> isConfined) {
+    this.isConfined = isConfined;
     for (Specification api : apis) {
+      if (api.hasNoHost()) {
+        withoutHost.put(api.key(), api);
+        continue;
+      }
       for (String host : api.hosts()) {
         realmsByHost.computeIfAbsent(host, _ -> new HashSet<>()).add(api.realm());
-      }
-      if (api.isConfined()) {
-        confined.add(api.key());
+        if (!staysBelowRealmUri(api)) {
+          ownersByHost.computeIfAbsent(host, _ -> new HashSet<>()).add(api.realm());
+        }
       }
     }
-    realmsByHost.remove(PathTable.ANY_HOST);
-    realmsByHost.values().stream().filter(it -> it.size() > 1).forEach(it -> it.remove(master));
-    realmsByHost.replaceAll((host, realms) -> namesake(host, realms).map(Set::of).orElse(realms));
+    realmsByHost.forEach(
+        (host, realms) -> {
+          if (realms.size() > 1) {
+            realms.remove(master);
+            ownersByHost.getOrDefault(host, new HashSet<>()).remove(master);
+          }
+          namesake(host, realms).ifPresent(realm -> ownersByHost.put(host, Set.of(realm)));
+        });
+  }
+
+  /** Returns whether each base path of an API has its realm's URI as a fixed segment. */
+  static boolean staysBelowRealmUri(Specification api) {
+    return !api.bases().isEmpty()
+        && api.bases().stream().allMatch(base -> hasSegment(base, api.realm()))
+        && api.places().stream().allMatch(place -> hasSegment(place.pattern(), api.realm()));
+  }
+
+  private static boolean hasSegment(PathPattern path, Uri realm) {
+    return BasePaths.fixedSegments(path).anyMatch(realm.text()::equals);
   }
 
   /** Returns the realm whose URI comes first among a host's subdomains. */
@@ -47,33 +71,48 @@ final class HostOwners {
     Comparator<Uri> byPosition = Comparator.comparing(realm -> subdomains.indexOf(labels(realm)));
     return realms.stream()
         .filter(realm -> subdomains.contains(labels(realm)))
-        .min(byPosition.thenComparing(realm -> -realm.text().length()));
+        .min(byPosition.thenComparingInt(realm -> -realm.text().length()));
   }
 
   private static String labels(Uri realm) {
     return "." + realm.text().toLowerCase(Locale.ROOT) + ".";
   }
 
-  /** Returns null if the host is shared, or if no API names it. */
-  @Nullable Uri ownerOf(String host) {
-    Set<Uri> realms = realmsByHost.getOrDefault(host, Set.of());
-    return realms.size() == 1 ? realms.iterator().next() : null;
+  /** Returns no realm if the host is shared, or if no API names it. */
+  Set<Uri> of(String host) {
+    return ownersByHost.getOrDefault(host, Set.of());
   }
 
-  boolean isNamed(String host) {
-    return realmsByHost.containsKey(host);
+  boolean isNamedBy(Uri realm, String host) {
+    return realmsByHost.getOrDefault(host, Set.of()).contains(realm);
   }
 
-  /** Returns the hosts that several realms name. */
-  Stream<String> shared() {
-    return realmsByHost.keySet().stream().filter(host -> ownerOf(host) == null);
+  /** Returns the named hosts on which a realm's confined APIs answer. */
+  Stream<String> openTo(Uri realm) {
+    return realmsByHost.keySet().stream().filter(host -> isOpenTo(realm, host));
   }
 
-  /** Returns whether an endpoint of an API without a host answers the requests to a host. */
+  private boolean isOpenTo(Uri realm, String host) {
+    return of(host).isEmpty() || of(host).contains(realm);
+  }
+
+  /** Returns whether another realm names a host, or has a confined API that may be using it. */
+  boolean isUsedByOthers(Uri realm, String host) {
+    return realmsByHost.getOrDefault(host, Set.of()).stream().anyMatch(it -> !it.equals(realm))
+        || withoutHost.values().stream()
+            .anyMatch(api -> !api.realm().equals(realm) && isConfined.test(api));
+  }
+
+  /** Returns whether an API without a host answers the requests to a host. */
+  boolean answers(Specification api, String host) {
+    return isOpenTo(api.realm(), host) || !isConfined.test(api);
+  }
+
+  /** Like {@link #answers(Specification, String)}, for the host as a request spells it. */
   boolean answers(Endpoint endpoint, String host) {
-    Uri owner = ownerOf(host.endsWith(".") ? host.substring(0, host.length() - 1) : host);
-    return owner == null
-        || owner.equals(endpoint.realm())
-        || !confined.contains(new Specification.Key(endpoint.specification(), endpoint.realm()));
+    Specification api =
+        withoutHost.get(new Specification.Key(endpoint.specification(), endpoint.realm()));
+    return api != null
+        && answers(api, host.endsWith(".") ? host.substring(0, host.length() - 1) : host);
   }
 }

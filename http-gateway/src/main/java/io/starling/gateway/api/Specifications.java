@@ -19,6 +19,8 @@ import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.report.Subject;
+import io.starling.security.authorization.ByName;
+import io.starling.security.directory.Change.RulesChanged;
 import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
@@ -46,14 +48,10 @@ final class Specifications implements DocumentHandler<Specification> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Specifications.class);
 
-  private record State(Map<Specification.Key, Specification> all, PathClaims claims) {
-    private static State of(Collection<Document<Specification>> apis, Uri master) {
-      Map<Specification.Key, Specification> all = new LinkedHashMap<>();
-      apis.forEach(api -> all.put(api.content().key(), api.content()));
-      PathTable table = new PathTable(new HostOwners(all.values(), master)::answers);
-      return new State(all, PathClaims.of(all.values(), table));
-    }
+  /** The store entry that says that a realm could once load APIs itself. */
+  private static final String TENANT_NOTE = "api-tenant";
 
+  private record State(Map<Specification.Key, Specification> all, PathClaims claims) {
     private Stream<Specification> of(String id, Scope scope) {
       return all.values().stream().filter(it -> it.id().equals(id) && scope.contains(it.realm()));
     }
@@ -81,20 +79,63 @@ final class Specifications implements DocumentHandler<Specification> {
     this.surroundings = surroundings;
     this.clock = clock;
     this.deleted = deleted;
-    this.documents = new DocumentStore<>(new ApiKind(surroundings), context, this);
+    this.documents =
+        new DocumentStore<>(new ApiKind(surroundings, this::isConfined), context, this);
     documents.open();
+    context.store().alongWith(this::noteTenant);
+  }
+
+  /** Runs before the change applies, so that a tenant cannot free APIs by revoking its grant. */
+  private void noteTenant(
+      io.starling.security.directory.Change change, SecretStore.Writing writing) {
+    if (change instanceof RulesChanged(Uri realm)
+        && context.store().find(realm, TENANT_NOTE, TENANT_NOTE) == null
+        && documents.in(realm).stream()
+            .map(Document::content)
+            .anyMatch(api -> api.reach() == Specification.Reach.UNKNOWN && isConfined(api))) {
+      writing.putUnmetered(new SecretStore.Entry(realm, TENANT_NOTE, TENANT_NOTE, "true", null));
+    }
   }
 
   @Override
   public void changed(List<Change<Specification>> changes) {
     State before = state;
-    state = State.of(documents.all(), context.masterRealm());
+    state = stateOf(documents.all());
     for (Change<Specification> change : changes) {
       if (change.after() == null) {
         deleted.accept(ApiKind.subject(change.latest().realm(), change.latest().id()));
       }
     }
     state.all.keySet().forEach(key -> warnOfRefused(key, before.claims.refused(key)));
+  }
+
+  private State stateOf(Collection<Document<Specification>> apis) {
+    Map<Specification.Key, Specification> all = new LinkedHashMap<>();
+    apis.forEach(api -> all.put(api.content().key(), api.content()));
+    PathTable table = new PathTable(owners(all.values())::answers);
+    return new State(all, PathClaims.of(all.values(), table));
+  }
+
+  private HostOwners owners(Collection<Specification> apis) {
+    return new HostOwners(apis, context.masterRealm(), this::isConfined);
+  }
+
+  private boolean isConfined(Specification api) {
+    return switch (api.reach()) {
+      case FREE -> false;
+      case CONFINED -> true;
+      case UNKNOWN -> mayBeFromTenant(api);
+    };
+  }
+
+  /** The realm of an API in a backup may not exist, so its grants are unknown. */
+  private boolean mayBeFromTenant(Specification api) {
+    Realm realm = context.realms().realm(api.realm());
+    return !api.realm().equals(context.masterRealm())
+        && (realm == null
+            || ByName.allowsAnyone(realm, "api.load")
+            || ByName.allowsAnyone(realm, "http_gateway.api.load")
+            || context.store().find(api.realm(), TENANT_NOTE, TENANT_NOTE) != null);
   }
 
   private void warnOfRefused(Specification.Key key, List<Taken> before) {
@@ -171,14 +212,14 @@ final class Specifications implements DocumentHandler<Specification> {
     Specification api = edit.document().content();
     boolean staysConfined =
         before != null
-            && before.content().isConfined()
+            && before.content().reach() == Specification.Reach.CONFINED
             && !api.document().get().containsKey(Specification.CONFINED);
     if (api.hasNoHost() && (staysConfined || documents.editor().isChangeByTenant(edit))) {
       api = api.confined();
     }
     Instant since = before == null ? clock.instant() : before.content().since();
-    String text = new KeptApi(since, api.document().get()).text();
-    edit.store(edit.document().with(api.keptAs(text, since)));
+    KeptApi kept = api.kept(since);
+    edit.store(edit.document().with(api.keptAs(kept.text(), kept)));
   }
 
   /** Refuses paths that other APIs serve, and keeps tenants within their bounds. */
@@ -203,7 +244,7 @@ final class Specifications implements DocumentHandler<Specification> {
     refuse(
         added.stream().flatMap(read -> claims.add(read).stream()).map(taken -> taken.told(scope)));
     List<Specification> existing = first.existing().stream().map(Document::content).toList();
-    HostOwners owners = new HostOwners(existing, context.masterRealm());
+    HostOwners owners = owners(existing);
     if (documents.editor().isFromTenant(first.request())) {
       List<Uri> realms = context.realms().realms().stream().map(Realm::uri).toList();
       TenantBounds bounds = new TenantBounds(first.request().realm(), existing, owners, realms);
@@ -216,32 +257,20 @@ final class Specifications implements DocumentHandler<Specification> {
   private void warnOfSharing(Edit<Specification> edit, HostOwners owners) {
     Specification api = edit.document().content();
     for (String host : api.hosts()) {
-      Uri owner = owners.ownerOf(host);
-      boolean isShared =
-          owner != null
-              && !owner.equals(api.realm())
-              && !List.of(owner, api.realm()).contains(context.masterRealm())
-              && HostOwners.namesake(host, List.of(owner, api.realm())).isEmpty();
-      if (isShared) {
-        edit.warn(
-            "the host "
-                + host
-                + " belongs to the realm "
-                + owner
-                + "; with this API, all realms can use it");
-      }
+      owners.of(host).stream()
+          .filter(owner -> !List.of(owner, api.realm()).contains(context.masterRealm()))
+          .filter(_ -> !owners.isNamedBy(api.realm(), host))
+          .forEach(owner -> edit.warn("the host " + host + " belongs to the realm " + owner));
     }
   }
 
   /** Omits distant APIs, unless a path is contested: any API can then decide who serves it. */
   private State stateAround(List<Specification> added, Edit<Specification> edit) {
     if (!state.claims.isUncontested()) {
-      return edit.isPreview() ? State.of(edit.existing(), context.masterRealm()) : state;
+      return edit.isPreview() ? stateOf(edit.existing()) : state;
     }
     PathRegion region = PathRegion.around(added);
-    return State.of(
-        edit.existing().stream().filter(it -> region.touches(it.content())).toList(),
-        context.masterRealm());
+    return stateOf(edit.existing().stream().filter(it -> region.touches(it.content())).toList());
   }
 
   @Override

@@ -43,32 +43,35 @@ final class TenantBounds {
     return api.hosts().stream()
         .flatMap(
             host -> {
-              if (before != null && before.content().hosts().contains(host)) {
-                return pathFaults(api, host, paths(before.content()));
-              }
-              String fault = hostFault(host);
-              return fault == null ? pathFaults(api, host, List.of()) : Stream.of(fault);
+              Specification old =
+                  before != null && before.content().hosts().contains(host)
+                      ? before.content()
+                      : null;
+              return Stream.concat(
+                  Stream.ofNullable(hostFault(api, host, old)),
+                  pathFaults(api, host, old == null ? List.of() : paths(old)));
             })
         .distinct();
   }
 
-  private @Nullable String hostFault(String host) {
-    Uri owner =
-        owners.isNamed(host)
-            ? owners.ownerOf(host)
-            : HostOwners.namesake(host, realms).orElse(null);
-    if (owner != null) {
-      return owner.equals(tenant)
-          ? null
-          : "the host " + host + " belongs to another realm" + MASTER_ONLY + "name it";
+  private @Nullable String hostFault(Specification api, String host, @Nullable Specification old) {
+    Set<Uri> hostOwners = owners.of(host);
+    if (hostOwners.isEmpty()) {
+      hostOwners = HostOwners.namesake(host, realms).map(Set::of).orElse(Set.of());
     }
-    // Its first API takes a host from the confined APIs of all other realms.
-    boolean displaces =
-        !host.equals(PathTable.ANY_HOST)
-            && !owners.isNamed(host)
-            && existing.stream().anyMatch(it -> it.isConfined() && !it.realm().equals(tenant));
-    return displaces
-        ? "other realms may be using the host " + host + MASTER_ONLY + "load its first API"
+    boolean hadWholeHost = old != null && !HostOwners.staysBelowRealmUri(old);
+    if (api.hasNoHost() || hadWholeHost || hostOwners.contains(tenant)) {
+      return null;
+    }
+    boolean takesHost = !HostOwners.staysBelowRealmUri(api);
+    if (!hostOwners.isEmpty() && (takesHost || !owners.isNamedBy(tenant, host))) {
+      return "the host " + host + " belongs to another realm" + MASTER_ONLY + "name it";
+    }
+    return takesHost && owners.isUsedByOthers(tenant, host)
+        ? "other realms may be using the host "
+            + host
+            + MASTER_ONLY
+            + "give it to a realm. To share it, use a base path such as /{realm}"
         : null;
   }
 
@@ -76,7 +79,7 @@ final class TenantBounds {
     Set<PathPattern> kept = Set.copyOf(before);
     Stream<String> hosts =
         host.equals(PathTable.ANY_HOST)
-            ? Stream.concat(Stream.of(host), owners.shared())
+            ? Stream.concat(Stream.of(host), owners.openTo(tenant))
             : Stream.of(host);
     return hosts
         .map(each -> basesByHost.computeIfAbsent(each, this::basesOn))
@@ -98,17 +101,16 @@ final class TenantBounds {
     return api.places().stream().map(PathTable.Place::pattern).toList();
   }
 
-  /** A tenant that names an unclaimed host may only have named the host that all realms use. */
+  /** APIs without a host count where they answer, unless the host has the tenant's name. */
   private BasePaths basesOn(String host) {
     boolean isOwn = HostOwners.namesake(host, realms).filter(tenant::equals).isPresent();
-    boolean isShared = host.equals(PathTable.ANY_HOST) || owners.shared().anyMatch(host::equals);
     return new BasePaths(
         tenant,
         existing.stream()
             .filter(
                 api ->
                     api.hosts().contains(host)
-                        || (api.hasNoHost() && (isShared || !(isOwn || api.isConfined()))))
+                        || (api.hasNoHost() && !isOwn && owners.answers(api, host)))
             .toList());
   }
 }

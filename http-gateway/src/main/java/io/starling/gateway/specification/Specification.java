@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param since when it was loaded first
  * @param document gives it as it was loaded; it is seldom asked for, and not kept in this form
  * @param hosts that it serves
- * @param isConfined whether it has no host, and does not answer on the hosts of other realms
+ * @param reach whether it answers on the hosts of other realms
  * @param bases the base paths of its active versions that begin with a fixed segment
  * @param places what it serves
  */
@@ -28,15 +28,24 @@ public record Specification(
     Instant since,
     Supplier<Map<String, @Nullable Object>> document,
     List<String> hosts,
-    boolean isConfined,
+    Reach reach,
     List<PathPattern> bases,
     List<PathTable.Place> places) {
 
   /** The key that says which paths of an API others serve. */
   public static final String REFUSED = "refused";
 
-  /** The key of {@link #isConfined}. */
+  /** The key of {@link Reach#CONFINED}. */
   public static final String CONFINED = "confined";
+
+  /** Whether an API without a host answers on the hosts of other realms. */
+  public enum Reach {
+    /** It does, or it has a host. */
+    FREE,
+    CONFINED,
+    /** It was stored by a release that did not record who loads an API. */
+    UNKNOWN
+  }
 
   /** What it is kept by. */
   public record Key(String id, Uri realm) {}
@@ -54,19 +63,25 @@ public record Specification(
   public Specification confined() {
     Map<String, @Nullable Object> marked = new LinkedHashMap<>(document.get());
     marked.put(CONFINED, true);
-    return new Specification(id, realm, since, () -> marked, hosts, true, bases, places);
+    return new Specification(id, realm, since, () -> marked, hosts, Reach.CONFINED, bases, places);
   }
 
   /** Returns this API with the document as its author wrote it, whose secrets are only named. */
   public Specification writtenAs(Map<String, @Nullable Object> written) {
     Map<String, @Nullable Object> shown = new LinkedHashMap<>(document.get());
     shown.replaceAll((key, value) -> value instanceof Map ? written.get(key) : value);
-    return new Specification(id, realm, since, () -> shown, hosts, isConfined, bases, places);
+    return new Specification(id, realm, since, () -> shown, hosts, reach, bases, places);
   }
 
-  /** Returns the same as the store has it. */
-  public Specification keptAs(String text, Instant time) {
+  /** Returns its stored form. */
+  public KeptApi kept(Instant time) {
+    return new KeptApi(time, document.get(), hasNoHost() && reach == Reach.FREE);
+  }
+
+  /** Returns the same as the store has it, where {@code text} is the text of {@code kept}. */
+  public Specification keptAs(String text, KeptApi kept) {
+    Reach known = hasNoHost() && reach == Reach.FREE && !kept.isFree() ? Reach.UNKNOWN : reach;
     return new Specification(
-        id, realm, time, () -> KeptApi.of(text).document(), hosts, isConfined, bases, places);
+        id, realm, kept.since(), () -> KeptApi.of(text).document(), hosts, known, bases, places);
   }
 }

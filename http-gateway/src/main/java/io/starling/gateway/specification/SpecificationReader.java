@@ -138,7 +138,7 @@ public final class SpecificationReader {
         Instant.EPOCH,
         () -> document,
         hosts,
-        api.confined() && hasNoHost,
+        api.confined() && hasNoHost ? Specification.Reach.CONFINED : Specification.Reach.FREE,
         List.copyOf(bases),
         List.copyOf(places));
   }

@@ -196,7 +196,7 @@ class SpecificationsTest {
     Map<String, Object> misspelt = new LinkedHashMap<>();
     document.forEach((name, value) -> misspelt.put(String.valueOf(name), value));
     misspelt.put("hosts", "_");
-    String kept = new KeptApi(Instant.EPOCH, misspelt).text();
+    String kept = new KeptApi(Instant.EPOCH, misspelt, false).text();
     Node node = new Node();
 
     node.store.change(

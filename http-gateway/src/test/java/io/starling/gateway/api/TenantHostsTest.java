@@ -6,14 +6,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.documents.Packed;
+import io.starling.gateway.specification.KeptApi;
 import io.starling.kit.testing.SmallNode;
+import io.starling.security.token.SecretStore.Entry;
 import io.starling.testing.FullTier;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hosts and base paths of tenants whose own administrators load APIs. */
 @FullTier
@@ -27,7 +35,11 @@ class TenantHostsTest {
           grants: [{permissions: [wamp.call], roles: [admin], uri: starling., match: prefix}]
       """;
   private static final String REALMS =
-      "realms:\n" + REALM.formatted("acme") + REALM.formatted("globex") + REALM.formatted("hooli");
+      "realms:\n"
+          + REALM.formatted("acme")
+          + REALM.formatted("globex")
+          + REALM.formatted("hooli")
+          + "  - uri: plain\n";
 
   private static final String OWN_HOST = "{realm}.example.com";
   private static final String SHARED = "api.example.com";
@@ -189,11 +201,126 @@ class TenantHostsTest {
   void aTenantCannotTakeTheHostOnWhichOthersAnswerWithoutNamingIt() throws IOException {
     loads(acme, api("acme", NO_HOST, "/{realm}", "/orders"));
 
-    assertThat(tries(globex, api("globex", SHARED, "/{realm}", "/orders")))
+    assertThat(tries(globex, api("globex", SHARED, "/shop", "/orders")))
         .contains("other realms may be using the host " + SHARED);
     assertThat(at(SHARED, "/acme/orders")).isEqualTo("acme");
     loads(globex, api("globex", OWN_HOST, "/api", "/orders"));
     loads(acme, api("acme", "shop.test", "/api", "/orders"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/", "/api/"})
+  void tenantsShareANamedHostWithoutTheMasterRealm(String start) throws IOException {
+    loads(hooli, api("hooli", NO_HOST, "/shop", "/orders"));
+    loads(acme, api("acme", SHARED, start + "{realm}", "/orders"));
+    assertThat(at(SHARED, "/shop/orders")).isEqualTo("hooli");
+    loads(globex, api("globex", SHARED, start + "{realm}", "/orders"));
+
+    assertThat(at(SHARED, start + "acme/orders")).isEqualTo("acme");
+    assertThat(at(SHARED, start + "globex/orders")).isEqualTo("globex");
+    assertThat(tries(globex, api("globex", SHARED, start + "acme/globex", "/login")))
+        .contains("overlaps");
+    assertThat(tries(hooli, api("hooli", "acme.example.com", start + "{realm}", "/login")))
+        .contains("belongs to another realm");
+  }
+
+  @Test
+  void aTenantCannotTakeASharedHost() {
+    String api = api("acme", SHARED, "/acme", "/orders");
+    loads(acme, api);
+    loads(globex, api("globex", SHARED, "/globex", "/orders"));
+
+    for (String taking :
+        new String[] {
+          api("acme", SHARED, "/login", "/now"),
+          api("acme", SHARED, "/", "/acme/login"),
+          api.replace("base_path: \"/acme", "base_path: \"/login")
+        }) {
+      assertThat(tries(acme, taking)).as(taking).contains("other realms may be using the host");
+    }
+  }
+
+  @Test
+  void aHostOfTwoTenantsIsClosedToAThird() throws IOException {
+    loads(acme, api("acme", "shop.test", "/api", "/orders"));
+    loads(master, api("globex", "shop.test", "/billing", "/orders"));
+    loads(hooli, api("hooli", NO_HOST, "/login", "/now"));
+    loads(globex, api("globex", NO_HOST, "/help", "/now"));
+
+    assertThat(at("shop.test", "/login/now")).isEqualTo(NOBODY);
+    assertThat(at("shop.test", "/help/now")).isEqualTo("globex");
+    assertThat(tries(hooli, api("hooli", "shop.test", "/hooli", "/x"))).contains("belongs to");
+    assertThat(tries(globex, api("globex", NO_HOST, "/api", "/login"))).contains("overlaps");
+    loads(globex, api("globex", "shop.test", "/more", "/orders"));
+  }
+
+  @Test
+  void aTenantThatNamedAHostBelowItsUriGetsNoMoreWhenTheHostGetsAnOwner() {
+    loads(globex, api("globex", "shop.test", "/globex", "/orders"));
+    loads(master, api("acme", "shop.test", "/api", "/orders"));
+
+    assertThat(tries(globex, api("globex", "shop.test", "/login", "/x"))).contains("belongs to");
+    loads(globex, api("globex", "shop.test", "/v2/globex", "/orders"));
+  }
+
+  /** Stores an API without a host as the last release did, and returns its id. */
+  private String storeWithoutLoader(String realm) {
+    String id = realm + " _ /" + realm;
+    loads(master, api(realm, NO_HOST, "/" + realm, "/login"));
+    Entry stored = node.secrets().find(Uri.of(realm), "api-specification", id);
+    String text =
+        Packed.write(Map.of("since", 1, "document", KeptApi.of(stored.value()).document()));
+    node.secrets()
+        .change(
+            writing -> {
+              writing.put(new Entry(stored.realm(), stored.kind(), id, text, null));
+              return null;
+            });
+    join(node.restart());
+    return id;
+  }
+
+  @Test
+  void anApiOfAnUnknownLoaderIsConfinedIfItsRealmMayLoadApis() throws IOException {
+    String host = "acme.example.com";
+    loads(acme, api("acme", OWN_HOST, "/api", "/orders"));
+    storeWithoutLoader("plain");
+    String id = storeWithoutLoader("globex");
+
+    assertThat(at(host, "/globex/login")).isEqualTo(NOBODY);
+    assertThat(at("localhost", "/globex/login")).isEqualTo("globex");
+    assertThat(at(host, "/plain/login")).isEqualTo("plain");
+    assertThat(outcome(master, "starling.api.get", id)).contains("confined=true");
+
+    loads(master, api("globex", NO_HOST, "/globex", "/login"));
+    join(node.restart());
+    assertThat(at(host, "/globex/login")).isEqualTo("globex");
+    assertThat(outcome(master, "starling.api.get", id)).doesNotContain("confined");
+  }
+
+  @Test
+  void aTenantDoesNotFreeAnApiOfAnUnknownLoaderByLoadingItAgain() throws IOException {
+    loads(acme, api("acme", OWN_HOST, "/api", "/orders"));
+    storeWithoutLoader("globex");
+
+    String api = api("globex", NO_HOST, "/globex", "/login");
+    for (String again : List.of(api, api.replace("versions", "confined: false, versions"))) {
+      loads(globex, again);
+      assertThat(at("acme.example.com", "/globex/login")).isEqualTo(NOBODY);
+    }
+  }
+
+  @Test
+  void aTenantDoesNotFreeAnApiOfAnUnknownLoaderByRevokingAGrant() throws IOException {
+    loads(acme, api("acme", OWN_HOST, "/api", "/orders"));
+    Map<String, ?> grant =
+        Map.of("roles", "all", "permissions", List.of("wamp.call"), "uri", "starling.api.load");
+    storeWithoutLoader("plain");
+    master.call("starling.grant.create", "plain", grant).join();
+    assertThat(at("acme.example.com", "/plain/login")).isEqualTo(NOBODY);
+
+    master.call("starling.grant.revoke", "plain", grant).join();
+    assertThat(at("acme.example.com", "/plain/login")).isEqualTo(NOBODY);
   }
 
   @Test

@@ -37,6 +37,9 @@ public final class ByName {
   private static final Cache<Rules, Policy> POLICIES =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
+  private static final Cache<Rules, Policy.Subject> ANYONE =
+      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
   private ByName() {}
 
   private static Grant callsIn(String namespace) {
@@ -66,6 +69,22 @@ public final class ByName {
     return ADMINISTRATION.stream()
         .map(namespace -> Uri.of(namespace + "." + procedure))
         .anyMatch(uri -> subject.allows(Permission.CALL, uri, MatchPolicy.EXACT));
+  }
+
+  /**
+   * Returns whether a realm grants a procedure of administration to any role, whatever it denies.
+   */
+  public static boolean allowsAnyone(Realm realm, String procedure) {
+    return allows(ANYONE.get(realm.effectiveRules(), ByName::withAllGrants), procedure);
+  }
+
+  private static Policy.Subject withAllGrants(Rules rules) {
+    List<Grant> grants =
+        rules.grants().stream()
+            .filter(grant -> grant.effect() == Grant.Effect.ALLOW)
+            .map(it -> new Grant(Role.ALL, it.resource(), it.effect(), it.permissions()))
+            .toList();
+    return of(new Policy(List.of(), grants)).of(Set.of(Role.ALL));
   }
 
   /** Returns a realm's grants on exactly one URI, and all its denials. */
