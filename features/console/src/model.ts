@@ -2111,6 +2111,7 @@ export type RabbitmqDocumentIn = {
   encoding?: string | null
   id?: unknown
   kwargs?: unknown
+  on_failure?: string | null
   prefetch?: number | null
   queue: string
   topic: unknown
