@@ -77,7 +77,10 @@ class GuardsPageTest {
   private static void assertExists(MatchResult test, Map<String, String> sources) {
     assertThat(sources.getOrDefault(test.group(1), ""))
         .as(test.group())
-        .containsAnyOf("\n  void " + test.group(2) + "(", "\ndef " + test.group(2) + "(");
+        .containsAnyOf(
+            "\n  void " + test.group(2) + "(",
+            "<DynamicTest> " + test.group(2) + "(",
+            "\ndef " + test.group(2) + "(");
   }
 
   private static Map<String, String> testSources() throws IOException {
