@@ -103,7 +103,7 @@ public final class SharedResponses {
   }
 
   private void keep(Slot slot, Response response) {
-    long bytes = ENTRY_BYTES + response.json().length;
+    long bytes = (long) ENTRY_BYTES + response.json().length;
     Reservation reservation = account.open();
     if (bytes > keptBytesMax || !reservation.canGrow(bytes)) {
       slot.response.set(null);
