@@ -5,6 +5,7 @@ import graphql.GraphQLError;
 import graphql.ParseAndValidate;
 import graphql.execution.preparsed.PreparsedDocumentEntry;
 import graphql.language.Definition;
+import graphql.language.Directive;
 import graphql.language.Document;
 import graphql.language.FloatValue;
 import graphql.language.FragmentDefinition;
@@ -25,6 +26,7 @@ import io.starling.graphql.engine.Operation;
 import io.starling.graphql.engine.QueryLimits;
 import io.starling.graphql.engine.Schema;
 import io.starling.kit.work.RealmWorkers;
+import io.starling.kit.work.WorkRefusal;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
@@ -126,13 +128,7 @@ final class CompiledSchema implements Schema {
     if (shape.isIntrospection() && !options.allowsIntrospection()) {
       throw Failure.of(WampUris.NOT_AUTHORIZED, "introspection is disabled for this schema");
     }
-    List<ValidationError> errors =
-        ParseAndValidate.validate(
-            schema,
-            document,
-            CompiledSchema::isEnforced,
-            Locale.ENGLISH,
-            QueryComplexityLimits.NONE);
+    List<ValidationError> errors = validate(document);
     if (!errors.isEmpty()) {
       throw invalid(errors);
     }
@@ -143,6 +139,31 @@ final class CompiledSchema implements Schema {
         tokens.get() * TOKEN_BYTES + 4L * query.length(),
         shape.isIntrospection() ? Integer.MAX_VALUE : shape.selections(),
         new Defaults(defaultsMax, Nodes.all(document, ObjectValue.class).size()));
+  }
+
+  private List<ValidationError> validate(Document document) {
+    try {
+      return ParseAndValidate.validate(
+          schema, document, CompiledSchema::isEnforced, Locale.ENGLISH, QueryComplexityLimits.NONE);
+    } catch (WorkRefusal refused) {
+      throw refused;
+    } catch (RuntimeException thrown) {
+      // graphql-java evaluates these conditions without variables, and expects a field to remain.
+      if (hasConditionalSubscription(document)) {
+        throw Failure.of(
+            WampUris.INVALID_ARGUMENT,
+            "a subscription must always select one top-level field;"
+                + " remove @skip or @include from that field");
+      }
+      throw thrown;
+    }
+  }
+
+  private static boolean hasConditionalSubscription(Document document) {
+    return document.getDefinitionsOfType(OperationDefinition.class).stream()
+            .anyMatch(it -> it.getOperation() == OperationDefinition.Operation.SUBSCRIPTION)
+        && Nodes.all(document, Directive.class).stream()
+            .anyMatch(it -> it.getName().equals("skip") || it.getName().equals("include"));
   }
 
   /** The rule for introspection refuses ordinary aliases. Our limits bound those queries too. */
