@@ -1,8 +1,10 @@
 package io.starling.documents.expression;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param names what the first words of paths stand for, such as {@code request}
  * @param memory is told the bytes that are about to be taken, and throws what it likes when there
  *     are too many
+ * @param isOptional accepts the paths that are null if they are missing, instead of an error
  */
-public record Context(Map<String, ?> names, LongConsumer memory) {
+public record Context(
+    Map<String, ?> names, LongConsumer memory, Predicate<List<String>> isOptional) {
 
   /** The most that one value takes which nobody else counts. */
   private static final long VALUE_MAX = 64 << 20;
+
+  /** Creates a context in which every missing path is an error. */
+  public Context(Map<String, ?> names, LongConsumer memory) {
+    this(names, memory, _ -> false);
+  }
 
   /** Returns a context in which no value is larger than 64 MiB. */
   public static Context of(Map<String, ?> names) {

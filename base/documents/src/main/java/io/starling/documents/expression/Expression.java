@@ -110,7 +110,7 @@ public sealed interface Expression {
   record Path(List<String> names) implements Expression {
     @Override
     public @Nullable Object valueIn(Context context) {
-      return find(names, context.names(), 0);
+      return find(names, context.names(), 0, context);
     }
 
     @Override
@@ -123,7 +123,7 @@ public sealed interface Expression {
   record Below(Expression source, List<String> names, int from) implements Expression {
     @Override
     public @Nullable Object valueIn(Context context) {
-      return find(names, source.valueIn(context), from);
+      return find(names, source.valueIn(context), from, context);
     }
   }
 
@@ -148,23 +148,26 @@ public sealed interface Expression {
   /** A function with its arguments. */
   record Step(Function function, List<Expression> arguments) {}
 
-  private static @Nullable Object find(List<String> names, @Nullable Object start, int from) {
+  private static @Nullable Object find(
+      List<String> names, @Nullable Object start, int from, Context context) {
     Object value = start;
     for (int i = from; i < names.size(); i++) {
       if (!(value instanceof Map<?, ?> map)) {
-        throw missing(names, i);
+        return missing(names, i, context);
       }
       Object found = map.get(names.get(i));
       if (found == null && !map.containsKey(names.get(i))) {
-        throw missing(names, i);
+        return missing(names, i, context);
       }
       value = found;
     }
     return value;
   }
 
-  private static ExpressionException missing(List<String> names, int at) {
-    return new ExpressionException(
-        String.join(".", names.subList(0, at + 1)) + " is missing", true);
+  private static @Nullable Object missing(List<String> names, int at, Context context) {
+    if (context.isOptional().test(names)) {
+      return null;
+    }
+    throw new ExpressionException(String.join(".", names.subList(0, at + 1)) + " is missing", true);
   }
 }

@@ -9,17 +9,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Maps a field's arguments and parent to WAMP arguments.
  *
  * @param declared the names of the field's arguments
+ * @param isInput accepts the paths of arguments, and of the members that their types declare
  * @param args the directive's positional arguments, or null
  * @param kwargs the directive's keyword arguments, or null
  */
 public record Arguments(
-    List<String> declared, @Nullable Expression args, @Nullable Expression kwargs) {
+    List<String> declared,
+    Predicate<List<String>> isInput,
+    @Nullable Expression args,
+    @Nullable Expression kwargs) {
 
   /** The name under which expressions find the field's arguments. */
   public static final String ARGS = "args";
@@ -35,11 +40,12 @@ public record Arguments(
         || (kwargs != null && kwargs.needs(path));
   }
 
-  /** Returns the context for expressions. An argument that the client omitted is null in it. */
+  /** Returns the context for expressions. An input that the client omitted is null in it. */
   public Context context(@Nullable Object parent, Map<String, ?> given, LongConsumer memory) {
     Map<String, @Nullable Object> all = new HashMap<>();
     declared.forEach(name -> all.put(name, given.get(name)));
-    return new Context(Map.of(ARGS, all, PARENT, parent == null ? Map.of() : parent), memory);
+    return new Context(
+        Map.of(ARGS, all, PARENT, parent == null ? Map.of() : parent), memory, isInput);
   }
 
   /**
@@ -78,11 +84,18 @@ public record Arguments(
     return keywords;
   }
 
-  /** A keyword for an omitted argument is left out, so that the callee's default applies. */
-  private static boolean isOmitted(@Nullable Expression member, Map<String, ?> given) {
-    return member instanceof Expression.Path(List<String> path)
-        && path.size() == 2
-        && path.getFirst().equals(ARGS)
-        && !given.containsKey(path.getLast());
+  /** A keyword for an omitted input is left out, so that the callee's default applies. */
+  private boolean isOmitted(@Nullable Expression member, Map<String, ?> given) {
+    if (!(member instanceof Expression.Path(List<String> path) && isInput.test(path))) {
+      return false;
+    }
+    Object value = given;
+    for (String name : path.subList(1, path.size())) {
+      if (!(value instanceof Map<?, ?> object && object.containsKey(name))) {
+        return true;
+      }
+      value = object.get(name);
+    }
+    return false;
   }
 }

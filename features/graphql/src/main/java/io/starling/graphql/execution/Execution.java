@@ -74,8 +74,15 @@ public final class Execution implements Operation.Resolver {
     return !args.isEmpty() ? args.getFirst() : kwargs.isEmpty() ? null : kwargs;
   }
 
-  /** Evaluates a topic's expression. */
+  /** Evaluates a topic's expression, in which no argument is optional. */
   public static Uri topic(Expression topic, Context context) {
+    if (topic instanceof Expression.Text(List<Expression> parts)) {
+      for (Expression part : parts) {
+        if (part instanceof Expression.Path && part.valueIn(context) == null) {
+          throw Failure.of(WampUris.INVALID_ARGUMENT, "the topic needs a value for " + part);
+        }
+      }
+    }
     return Uri.of(String.valueOf(topic.valueIn(context)));
   }
 

@@ -258,7 +258,8 @@ final class Directives {
           error("the argument " + name + " has no effect; put {{args." + name + "}} in the topic");
         }
       }
-      return new Binding.Events(topic, match, new Arguments(declared, null, null), isWatch);
+      return new Binding.Events(
+          topic, match, new Arguments(declared, new InputPaths(field), null, null), isWatch);
     }
 
     private Expression topic(MatchPolicy match) {
@@ -277,6 +278,7 @@ final class Directives {
     private Arguments arguments() {
       return new Arguments(
           declared,
+          new InputPaths(field),
           container("args", List.class, "a list"),
           container("kwargs", Map.class, "an object"));
     }
