@@ -208,7 +208,8 @@ class Driver:
         topic, options = command['topic'], pick(command, 'revision', 'ttl', 'stored')
         if 'handle' not in command:
             write = app.set_retained if 'args' in command else app.delete_retained
-            return await write(topic, *command.get('args', []), **options)
+            await write(topic, *command.get('args', []), **options)
+            return None
         values = self._maps[command['handle']]
         await (values.set(topic, *command['args'], **options) if 'args' in command else values.delete(topic, **options))
         return {'value': values.get(topic)}
