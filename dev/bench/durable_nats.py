@@ -80,9 +80,9 @@ def expect(connection: socket.socket, counts: dict[bytes, int]) -> None:
             connection.sendall(b'PONG\r\n')
 
 
-def create_stream(port: int, replicas: int, subjects: str = 'orders') -> None:
+def create_stream(port: int, replicas: int, subjects: str = 'orders', **settings: object) -> None:
     """Retries until the servers have elected a leader."""
-    stream = json.dumps({'name': 'ORDERS', 'subjects': [subjects], 'num_replicas': replicas, 'storage': 'file'})
+    stream = json.dumps({'name': 'ORDERS', 'subjects': [subjects], 'num_replicas': replicas, 'storage': 'file', **settings})
     deadline = time.monotonic() + STARTUP_SECONDS
     while True:
         try:

@@ -1,13 +1,19 @@
-"""Measures a live map of 100,000 values, and the CPU time of one change to 5,000 watchers.
+"""Measures a live map of 100,000 values, one change to 5,000 watchers, and snapshots against NATS's key-value watch.
 
-    dev/run live-state [WATCHERS]
+    dev/run live-state [WATCHERS] [--only-snapshots]
 
-The node has 256 MiB of heap, and all clients use JSON over WebSocket. One watcher loads the large map. Then each of WATCHERS (5,000)
-clients watches a small map, and has an ordinary subscription too. After a warm-up, changes and ordinary events of 256 bytes take turns for
-five rounds. It prints the medians, without the time of the JIT compiler.
-The environment variables VALUES and DELIVERIES (both 100000) set the size of the large map, and the delivered events per round.
+The node has 256 MiB of heap. The figures are medians of five rounds after a warm-up, without the time of the JIT compiler.
+
+One watcher loads the large map, with JSON over WebSocket. Then each of WATCHERS (5,000) such clients watches a small map, and has an ordinary
+subscription too. Changes and ordinary events of 256 bytes take turns.
+
+For the snapshots, a new node and NATS get 50,000 values of 64 bytes. They take turns to send 5,000, 45,000 and 20 of them over raw TCP.
+
+The environment variables VALUES and DELIVERIES (both 100000) set the size of the large map, and the delivered events per round. The
+snapshots use half of VALUES.
 """
 
+import argparse
 import contextlib
 import json
 import os
@@ -18,6 +24,7 @@ import time
 from collections.abc import Sequence
 from typing import Any
 
+import live_snapshots
 from harness import cpu
 from harness.node import Node
 from harness.wire import EVENT, PUBLISH, Session, WebSocket
@@ -86,14 +93,21 @@ def compare_fan_out(node: Node, watchers: int) -> None:
     print(f'a change: {change:.1f} µs per watcher, {change / ordinary:.2f} times as much')
 
 
-def main(watchers: int) -> None:
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('watchers', type=int, nargs='?', default=5_000)
+    parser.add_argument('--only-snapshots', action='store_true')
+    options = parser.parse_args()
     os.environ['STARLING_JAVA_OPTS'] = f'-Xmx256m {cpu.JAVA_OPTION}'
-    realms = [{'uri': realm, 'security_enabled': False} for realm in ('large', 'small')]
-    with Node(realms=json.dumps(realms), limits__ping_interval='off') as node:
-        load_large_map(node)
-        compare_fan_out(node, watchers)
+    realms = json.dumps([{'uri': realm, 'security_enabled': False} for realm in ('large', 'small')])
+    if not options.only_snapshots:
+        with Node(realms=realms, limits__ping_interval='off') as node:
+            load_large_map(node)
+            compare_fan_out(node, options.watchers)
+    with Node(realms=realms, limits__ping_interval='off') as node:
+        live_snapshots.compare(node, 'large', VALUES // 2)
 
 
 if __name__ == '__main__':
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    main(int(sys.argv[1]) if sys.argv[1:] else 5_000)
+    main()

@@ -21,8 +21,8 @@ JAVA_TESTS = [tool for tool in TOOLS.values() if isinstance(tool, JavaTests)]
 SUPPORTING = {
     'bench': {
         'JavaClientLoad.java',
-        'README.md', 'browser_socket.py', 'cluster_table.py', 'durable_load.py', 'durable_nats.py', 'flags_table.py', 'load.sh', 'load_result.py',
-        'local_cluster.py', 'logins.py', 'node.sh', 'pom.xml', 'run.sh', 'sessions_table.py', 'table.py', 'tasks.mjs'},
+        'README.md', 'browser_socket.py', 'cluster_table.py', 'durable_load.py', 'durable_nats.py', 'flags_table.py', 'live_snapshots.py', 'load.sh',
+        'load_result.py', 'local_cluster.py', 'logins.py', 'node.sh', 'pom.xml', 'run.sh', 'sessions_table.py', 'table.py', 'tasks.mjs'},
     'scripts': {
         'AgentLoad.java', 'BrokerAndNodes.java', 'ConsumerTrial.java', 'KafkaTrial.java', 'library_models.py', 'limited-node.sh', 'linters.sh'},
 }

@@ -55,8 +55,8 @@ TOOLS: list[Tool] = [
         arguments=[Parameter('SEEDS', 'seeds', 5_000)], properties=OPTIMIZING_JIT,
         details="After random writes and failures, every watcher's map must equal the retained events."),
     Script(
-        'bench/live_state.py', 'A live map of 100,000 values, and one change to 5,000 watchers',
-        Smallest('feature-benchmarks', '10', minutes=1, variables='VALUES=1000 DELIVERIES=20000', needs=[NODE, LIBRARIES])),
+        'bench/live_state.py', 'A large live map, one change to 5,000 watchers, and snapshots compared with NATS',
+        Smallest('feature-benchmarks', '10', minutes=1, variables='VALUES=1000 DELIVERIES=20000', needs=[NODE, LIBRARIES, NATS])),
     JavaTests(
         'simulate-presence', 'Presence in clusters with kills, partitions and resumption',
         CoveredBy('sweeps'),
