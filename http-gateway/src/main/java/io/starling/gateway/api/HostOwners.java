@@ -68,7 +68,8 @@ final class HostOwners {
   static Optional<Uri> namesake(String host, Collection<Uri> realms) {
     int domain = host.lastIndexOf('.', host.lastIndexOf('.') - 1);
     String subdomains = "." + host.substring(0, domain + 1);
-    Comparator<Uri> byPosition = Comparator.comparing(realm -> subdomains.indexOf(labels(realm)));
+    Comparator<Uri> byPosition =
+        Comparator.comparingInt(realm -> subdomains.indexOf(labels(realm)));
     return realms.stream()
         .filter(realm -> subdomains.contains(labels(realm)))
         .min(byPosition.thenComparingInt(realm -> -realm.text().length()));
