@@ -12,7 +12,10 @@ from harness.wire import http_get
 DEADLINE = 60
 REALMS = [
     {**MASTER_REALM, 'uri': 'tenant'},
-    {'uri': 'shop', 'security_enabled': False, 'event_history': [{'uri': 'com.shop.sold', 'durable': True}]},
+    {'uri': 'shop', 'security_enabled': False, 'event_history': [
+        {'uri': 'com.shop.sold', 'durable': True},
+        {'uri': 'board.cards.', 'match': 'prefix', 'durable': True},
+    ]},
 ]
 SCHEMA = """
 type Query {

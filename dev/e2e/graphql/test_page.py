@@ -15,7 +15,7 @@ PACKAGES = pathlib.Path(__file__).resolve().parents[1] / 'js/node_modules'
 @pytest.mark.long
 def test_a_query_a_mutation_and_a_subscription():
     port = next(free_range())
-    schema, setup, program, sell = (each.text.replace('18080', str(port)) for each in all_snippets() if each.page == 'docs/graphql.md')
+    schema, setup, program, sell, *_ = (each.text.replace('18080', str(port)) for each in all_snippets() if each.page == 'docs/graphql.md')
     with contextlib.closing(Terminal()) as terminal:
         terminal.environment['STARLING_URL'] = f'ws://127.0.0.1:{port}/ws'
         terminal.start(f'starling start --port {port}', until=READY)

@@ -457,7 +457,7 @@ def test_every_snippet_is_tried():
         ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/logins.md', 'sh'): 1, ('docs/security.md', 'sh'): 1, ('docs/security.md', 'js'): 1, ('docs/python-client.md', 'python'): 7, ('docs/presence.md', 'js'): 1,
         ('docs/typescript-client.md', 'ts'): 6, ('docs/typescript-client.md', 'tsx'): 2, ('docs/migration.md', 'sh'): 3, ('docs/migration.md', 'json'): 1,
         ('docs/call-policies.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1, ('docs/postgres.md', 'sh'): 2, ('docs/mqtt-bridge.md', 'sh'): 2,
-        ('docs/graphql.md', 'graphql'): 1, ('docs/graphql.md', 'sh'): 2, ('docs/graphql.md', 'js'): 1,
+        ('docs/graphql.md', 'graphql'): 2, ('docs/graphql.md', 'sh'): 2, ('docs/graphql.md', 'js'): 3,
         ('docs/rabbitmq.md', 'sh'): 2, ('docs/rabbitmq.md', 'python'): 1, ('docs/edge.md', 'json'): 2, ('docs/edge.md', 'sh'): 3, ('docs/mqtt.md', 'sh'): 4, ('docs/mqtt.md', 'js'): 1, ('docs/mqtt.md', 'python'): 1})
     found = collections.Counter((each.page, each.language) for each in all_snippets() if each.language not in ('yaml', 'java', 'xml'))
     assert found == tried, 'a snippet without a test'
