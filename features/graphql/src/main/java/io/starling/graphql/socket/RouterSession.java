@@ -87,7 +87,7 @@ final class RouterSession implements Link, SessionObserver {
   }
 
   boolean isFreeFor(Source source) {
-    return map == null && source.map() == null
+    return (map == null && source.map() == null)
         ? !topics.contains(new Topic(source.topic(), source.match()))
         : topics.isEmpty();
   }
