@@ -346,7 +346,7 @@ def changed(changes):
 
 
 def test_every_rule_has_a_breach_here_and_a_row_in_the_manual():
-    page = (shipped.ROOT / 'docs/internals/combined-trial.md').read_text(encoding='utf-8').partition('## Rules')[2]
+    page = (shipped.ROOT / 'dev/e2e/cluster/combined/README.md').read_text(encoding='utf-8').partition('## Rules')[2]
     assert list(BREACHES) == list(rules.RULES) == re.findall(r'(?m)^\| `(\S+)` \|', page)
 
 

@@ -1,1 +1,1 @@
-"""A trial that combines load, operations and the shipped settings. docs/internals/combined-trial.md describes it."""
+"""A trial that combines load, operations and the shipped settings. README.md describes it."""

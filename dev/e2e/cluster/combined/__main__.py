@@ -6,7 +6,7 @@
     dev/run combined-trial --seed 7 --heap 128      one seed, with one value replaced
 
 A seed fixes the combination, but not the timing. The nodes come from STARLING_HOME or ./mvnw package, and their logs are copied to
-target/combined-trial. The exit code is 1 if an episode fails. See docs/internals/combined-trial.md.
+target/combined-trial. The exit code is 1 if an episode fails. See dev/e2e/cluster/combined/README.md.
 """
 
 import argparse

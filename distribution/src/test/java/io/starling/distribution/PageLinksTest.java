@@ -51,7 +51,10 @@ class PageLinksTest {
               top,
               docs,
               inventories,
-              Stream.of(Path.of("../dev/bench/README.md"), Path.of("../dev/e2e/README.md")))
+              Stream.of(
+                  Path.of("../dev/bench/README.md"),
+                  Path.of("../dev/e2e/README.md"),
+                  Path.of("../dev/e2e/cluster/combined/README.md")))
           .flatMap(paths -> paths)
           .filter(path -> path.toString().endsWith(".md"))
           .toList();
