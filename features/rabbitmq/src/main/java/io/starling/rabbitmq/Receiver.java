@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the messages of one queue as events, in order and in batches. A message is acknowledged
- * after its event is routed and, if its topic is durable, on disk.
+ * after its event is routed and, if its topic is durable, on disk. Slow subscribers therefore hold
+ * the queue back.
  *
  * <p>A message that has to wait stays unacknowledged. It is never requeued, because a quorum queue
  * drops a message after 20 redeliveries. Every new connection redelivers it too, so a new

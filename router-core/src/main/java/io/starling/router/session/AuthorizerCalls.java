@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Calls a realm's dynamic authorizers, reads their results, and caches the decisions that ask for
- * it.
+ * it, by principal and request. It discards an answer if permissions changed while the call was
+ * open.
  *
  * <p>Threads: belongs to one loop.
  */

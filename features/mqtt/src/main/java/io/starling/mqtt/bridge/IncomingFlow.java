@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * after it. Without {@code dead_letter}, it goes to the rule's {@linkplain MqttRule#ownDeadLetters
  * own topic}, whose history is created for the first such message.
  *
+ * <p>With 2 MiB unacknowledged, the connection stops reading. It then cannot see the broker's
+ * acknowledgements either, so outgoing messages wait too.
+ *
  * <p>The bridge never asks for QoS 2, but some brokers send it anyway. Such a message gets the
  * answers of QoS 2 and the guarantee of QoS 1.
  *
