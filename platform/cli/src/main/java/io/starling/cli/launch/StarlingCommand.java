@@ -11,7 +11,13 @@ import picocli.CommandLine.Spec;
 /** {@code starling} itself: it only has subcommands. */
 @Command(
     name = "starling",
-    description = "A WAMP router, and a WAMP client for the terminal.",
+    description = {
+      "A WAMP router, and a WAMP client for the terminal.",
+      "",
+      "First commands:",
+      "  starling start       Starts a node on this machine.",
+      "  starling init shop   Creates an application in the folder shop.",
+    },
     customSynopsis = "starling [-hV] [--context=NAME] COMMAND",
     versionProvider = Version.class,
     exitCodeListHeading = "%nExit codes:%n",
