@@ -24,7 +24,9 @@ public record SilenceLimits(
             min = "1s",
             max = "1h",
             zero = "no pings",
-            doc = "Idle time after which a WebSocket client is pinged.")
+            doc =
+                "Idle time after which a WebSocket client is pinged. It does not apply to GraphQL's"
+                    + " own pings, which use 30s.")
         Duration pingInterval,
     @Key(
             fallback = "2",
