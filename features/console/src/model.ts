@@ -795,6 +795,7 @@ export type ConsumerChanges = {
   not_before?: string | null
   paused?: boolean
   procedure?: string
+  protection?: string | null
   run_as?: string | null
   run_as_deleted?: boolean | null
   run_as_role?: string | null
@@ -816,6 +817,7 @@ export type ConsumerDocument = {
   not_before?: string | null
   paused?: boolean
   procedure: string
+  protection?: string | null
   run_as?: string | null
   run_as_deleted?: boolean | null
   run_as_role?: string | null
@@ -901,6 +903,7 @@ export type ConsumerView = {
   pending: number
   procedure: string
   protected: boolean
+  protection?: string | null
   rate: number
   retrying: number
   run_as?: string | null
