@@ -97,7 +97,11 @@ final class ConsumerProcedures {
     Map<String, @Nullable Object> others = new HashMap<>();
     for (String key :
         List.of(
-            PAUSED, ConsumerKind.RUN_AS, ConsumerKind.RUN_AS_ROLE, ConsumerKind.RUN_AS_DELETED)) {
+            PAUSED,
+            ConsumerKind.RUN_AS,
+            ConsumerKind.RUN_AS_ROLE,
+            ConsumerKind.RUN_AS_DELETED,
+            ConsumerKind.PROTECTION)) {
       others.put(key, fields.remove(key));
     }
     String name = String.valueOf(fields.get("name"));
