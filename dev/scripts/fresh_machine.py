@@ -126,15 +126,16 @@ def git(*arguments: str) -> str:
 def follow_readme(system: System, commit: str, stages: Sequence[str]) -> None:
     readme = git('show', f'{commit}:README.md')
     build_and_start, register, call, test = re.findall(r'```sh\n(.*?)```', readme, re.DOTALL)
+    export = build_and_start.splitlines()[0]
     system.install_prerequisites('prerequisites', readme, 'git openjdk-25-jdk-headless npm')
     system.run('user', 'useradd --create-home ada', 'root', '/')
     system.clone(commit, 'ada', CHECKOUT)
     with system.start('build-and-start', build_and_start) as router:
         router.await_output('Ready.')
         router.require(not re.search(r'\[WARNING]|(?i:omitted)', router.output()), 'has printed a warning, or omitted a part')
-        with system.start('register', register) as callee:
+        with system.start('register', f'{export}\n{register}') as callee:
             callee.await_output('"registered"')
-            with system.start('call', call) as caller:
+            with system.start('call', f'{export}\n{call}') as caller:
                 caller.require(f'`{caller.finish().strip()}`' in readme, 'has not printed what the README says')
     if 'tests' in stages:
         system.run('tests', test)

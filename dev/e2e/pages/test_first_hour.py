@@ -23,8 +23,7 @@ def create_administrator_in_the_console(terminal):
 @pytest.mark.long
 def test_commands_keep_working_after_the_first_administrator_and_a_context(terminal):
     assert is_free(18080), 'a router runs here already: the pages need its port'
-    register, call = [each.text.strip().removeprefix('distribution/target/starling/bin/')
-                      for each in all_snippets() if each.page == 'README.md' and each.text.startswith('distribution/')]
+    register, call = [each.text.strip() for each in all_snippets() if each.page == 'README.md' and each.text.startswith('starling ')]
     terminal.start('starling start', until=READY)
     terminal.start(register, until='{"registered"')
     echo = terminal.run(call)

@@ -60,12 +60,14 @@ def open_page(terminal, page, as_whom):
 
 
 def test_quick_start(terminal):
-    build, first = find('README.md', 'sh', './mvnw -B package').text.strip().split(' && ')
+    export, line = find('README.md', 'sh', 'export PATH').text.splitlines()
+    assert export == 'export PATH="$PWD/distribution/target/starling/bin:$PATH"'
+    build, first = line.split(' && ')
     assert build == './mvnw -B package -DskipTests'
     assert find('README.md', 'sh', './mvnw -B verify').text == './mvnw -B verify\n', 'the rest is what .ci/run runs'
     terminal.environment['STARLING_JAVA_OPTS'] = ''  # This node runs with the JVM options that users get.
-    start(terminal, starling(first))
-    register, call = [starling(each.text).strip() for each in all_snippets() if each.page == 'README.md' and each.text.startswith('distribution/')]
+    start(terminal, first)
+    register, call = [each.text.strip() for each in all_snippets() if each.page == 'README.md' and each.text.startswith('starling ')]
     terminal.start(register, until='{"registered"')
     assert f'It prints `{terminal.run(call).strip()}`' in (ROOT / 'README.md').read_text(encoding='utf-8')
     terminal.start(javascript(terminal, find('README.md', 'js').text), until='36')
