@@ -404,13 +404,12 @@ def test_two_members_of_a_room_see_each_other(terminal):
 # --- docs/consumers.md
 
 
-@pytest.mark.parametrize('language, program_of', [('js', javascript), ('python', python)])
 @pytest.mark.long
-def test_an_order_waits_for_a_worker(terminal, language, program_of):
+def test_an_order_waits_for_a_worker(terminal):
     start(terminal)
     terminal.run(find('docs/consumers.md', 'sh', 'starling history set realm1 com.shop.orders').text)
     terminal.run('starling publish com.shop.orders 7 --acknowledge')
-    terminal.start(program_of(terminal, find('docs/consumers.md', language).text), until='bill order 7')
+    terminal.start(javascript(terminal, find('docs/consumers.md', 'js').text), until='bill order 7')
 
 
 @pytest.mark.long
@@ -445,7 +444,7 @@ def test_a_drained_callee_is_replaced(terminal):
 def test_every_snippet_is_tried():
     """TlsPageTest has those of docs/tls.md, EdgePageTest and test_edge_page.py those of docs/edge.md, JavaClientPageTest those in Java and XML.
 
-    clients/python/tests/test_manual.py has those of docs/python-client.md, and the Python of calls.md, events.md and tasks.md.
+    clients/python/tests/test_manual.py has those of docs/python-client.md, and the Python of calls.md, consumers.md, events.md and tasks.md.
     clients/typescript/test/package.test.js has those of docs/typescript-client.md.
     """
     tried = collections.Counter({
