@@ -374,16 +374,23 @@ final class RealmDifference {
   /**
    * Counts what stays although the document lacks it, and names the grants and sources. Those of
    * unlisted users and groups come last, so that customers cannot hide a grant that left the file.
+   *
+   * @param keys the document's keys; a kind for which it has no list is not reported
    */
-  List<String> keptWarnings() {
+  List<String> keptWarnings(Set<String> keys) {
     Map<String, Integer> counts = new TreeMap<>();
     Set<Role> unlisted = new HashSet<>();
     List<Kept> rules = new ArrayList<>();
     for (Kept one : kept) {
-      counts.merge(one.kind, 1, Integer::sum);
-      switch (one.kind) {
-        case "user", "group" -> unlisted.add(one.role);
-        default -> rules.add(one);
+      boolean isRole = one.kind.equals("user") || one.kind.equals("group");
+      if (isRole) {
+        unlisted.add(one.role);
+      }
+      if (keys.contains(one.kind + "s")) {
+        counts.merge(one.kind, 1, Integer::sum);
+        if (!isRole) {
+          rules.add(one);
+        }
       }
     }
     counts.remove("group"); // A group matters only through its grants.

@@ -368,7 +368,7 @@ final class RealmProcedures {
     if (!difference.items().isEmpty()) {
       changes.checkRoom(realms, preview.storeGrowth(), difference::apply);
     }
-    apply(realms, call, difference);
+    apply(realms, call, difference, whole.keySet());
     changes.check(realms);
     return sections.compare(preview, call, whole);
   }
@@ -398,7 +398,10 @@ final class RealmProcedures {
         new ArrayList<>(
             context
                 .changes()
-                .call(draft -> apply(draft, call, compare(draft, call, whole, passwords))));
+                .call(
+                    draft ->
+                        apply(
+                            draft, call, compare(draft, call, whole, passwords), whole.keySet())));
     losses.reportDiscarded(call);
     for (RealmSection.Difference section : ofSections) {
       section.apply().run();
@@ -415,11 +418,11 @@ final class RealmProcedures {
   }
 
   private static List<Map<String, String>> apply(
-      SecurityDirectory draft, AdminCall call, RealmDifference difference) {
+      SecurityDirectory draft, AdminCall call, RealmDifference difference, Set<String> keys) {
     difference.apply(draft);
     call.remark(difference.findings(draft));
     if (!call.flagKeyword(Pruning.PRUNE)) {
-      call.remark(difference.keptWarnings());
+      call.remark(difference.keptWarnings(keys));
     }
     return difference.items();
   }

@@ -114,8 +114,24 @@ class PruningTest {
   }
 
   @Test
+  void aFileIsNotWarnedAboutKindsForWhichItHasNoList() {
+    Map<String, Object> histories =
+        Map.of("uri", "app", "event_history", List.of(Map.of("uri", "app.orders")));
+    file.remove("sources");
+    file.remove("users");
+    file.put("grants", List.of(grant("people", "app.post.")));
+
+    for (String procedure : List.of("realm.diff", "realm.apply")) {
+      assertThat(call(procedure, Map.of(), histories).remarks().toString()).doesNotContain("keeps");
+      assertThat(call(procedure, Map.of(), file).remarks().toString())
+          .contains("keeps 3 grants that", "app.ban.")
+          .doesNotContain("source");
+    }
+  }
+
+  @Test
   void withoutPruningTheAnswerNamesWhatIsKept() {
-    file.remove("grants");
+    file.put("grants", List.of());
 
     for (String procedure : List.of("realm.diff", "realm.apply")) {
       assertThat(call(procedure, Map.of(), file).remarks().toString())
