@@ -181,6 +181,10 @@ def test_reader_and_worker(user, app, starling_node):
             previous = saved
     with user.start(user.save(WORKER)) as worker:
         assert [worker.stdout.readline() for _ in range(2)] == ['bill order 1\n', 'bill order 2\n']
+    [first_worker] = examples('docs/consumers.md')
+    app.publish('com.shop.orders', 7)
+    with user.start(user.save(first_worker)) as worker:
+        assert 'bill order 7\n' in worker.stdout  # The killed worker's last order can come first.
 
 
 def test_durable_task(user, starling_node):
