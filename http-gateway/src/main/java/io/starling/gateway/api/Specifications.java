@@ -212,7 +212,7 @@ final class Specifications implements DocumentHandler<Specification> {
     Specification api = edit.document().content();
     boolean staysConfined =
         before != null
-            && before.content().reach() == Specification.Reach.CONFINED
+            && isConfinedFor(edit, before.content())
             && !api.document().get().containsKey(Specification.CONFINED);
     if (api.hasNoHost() && (staysConfined || documents.editor().isChangeByTenant(edit))) {
       api = api.confined();
@@ -220,6 +220,13 @@ final class Specifications implements DocumentHandler<Specification> {
     Instant since = before == null ? clock.instant() : before.content().since();
     KeptApi kept = api.kept(since);
     edit.store(edit.document().with(api.keptAs(kept.text(), kept)));
+  }
+
+  /** The configuration is the loader of its APIs, whereas a call may bring a tenant's export. */
+  private boolean isConfinedFor(Edit<Specification> edit, Specification stored) {
+    return edit.call() == null
+        ? stored.reach() == Specification.Reach.CONFINED
+        : isConfined(stored);
   }
 
   /** Refuses paths that other APIs serve, and keeps tenants within their bounds. */

@@ -292,10 +292,20 @@ class TenantHostsTest {
     assertThat(at(host, "/plain/login")).isEqualTo("plain");
     assertThat(outcome(master, "starling.api.get", id)).contains("confined=true");
 
-    loads(master, api("globex", NO_HOST, "/globex", "/login"));
+    String api = api("globex", NO_HOST, "/globex", "/login");
+    loads(master, api.replace("versions", "confined: false, versions"));
     join(node.restart());
     assertThat(at(host, "/globex/login")).isEqualTo("globex");
-    assertThat(outcome(master, "starling.api.get", id)).doesNotContain("confined");
+    assertThat(outcome(master, "starling.api.get", id)).doesNotContain("confined=true");
+  }
+
+  @Test
+  void theMasterRealmDoesNotFreeAnApiOfAnUnknownLoaderByLoadingItAgain() throws IOException {
+    loads(acme, api("acme", OWN_HOST, "/api", "/orders"));
+    storeWithoutLoader("globex");
+
+    loads(master, api("globex", NO_HOST, "/globex", "/login"));
+    assertThat(at("acme.example.com", "/globex/login")).isEqualTo(NOBODY);
   }
 
   @Test
