@@ -1,4 +1,12 @@
-import { connect, deleteRetained, generateDeviceSecret, type Invocation, password, uri, watchMap } from '@starling-wamp/client'
+import {
+  connect,
+  deleteRetained,
+  generateDeviceSecret,
+  type Invocation,
+  password,
+  uri,
+  watchMap,
+} from '@starling-wamp/client'
 
 const login = password('service', process.env.SECRET ?? '')
 const app = await connect({ url: 'wss://localhost:18083/ws', realm: 'fleet', login })
