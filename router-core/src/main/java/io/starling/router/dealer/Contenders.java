@@ -2,6 +2,7 @@ package io.starling.router.dealer;
 
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route.Offering;
+import io.starling.wamp.message.RegisterOptions;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -20,19 +21,24 @@ import java.util.function.Predicate;
  */
 final class Contenders {
 
-  private record Key(MatchPolicy match, Uri uri) {}
+  private record Key(MatchPolicy match, boolean isLastResort, Uri uri) {
+
+    Key(RegisterOptions options, Uri uri) {
+      this(options.match(), options.isLastResort(), uri);
+    }
+  }
 
   private final Map<Key, List<RemoteCallee>> callees = new HashMap<>();
 
   void add(RemoteCallee callee) {
     callees
-        .computeIfAbsent(new Key(callee.options.match(), callee.uri), key -> new ArrayList<>(1))
+        .computeIfAbsent(new Key(callee.options, callee.uri), key -> new ArrayList<>(1))
         .add(callee);
   }
 
   void remove(RemoteNode owner, Offering offering) {
     callees.computeIfPresent(
-        new Key(offering.match(), offering.uri()),
+        new Key(offering.options(), offering.uri()),
         (key, all) -> {
           drop(all, callee -> callee.node.equals(owner) && callee.session() == offering.session());
           return all.isEmpty() ? null : all;
@@ -40,8 +46,8 @@ final class Contenders {
   }
 
   /** Takes out those for a procedure, the oldest first. */
-  List<RemoteCallee> take(MatchPolicy match, Uri uri) {
-    List<RemoteCallee> taken = callees.isEmpty() ? null : callees.remove(new Key(match, uri));
+  List<RemoteCallee> take(RegisterOptions options, Uri uri) {
+    List<RemoteCallee> taken = callees.isEmpty() ? null : callees.remove(new Key(options, uri));
     if (taken == null) {
       return List.of();
     }

@@ -515,7 +515,7 @@ public final class Procedures {
     Registration next = present == null ? null : present.without(callee);
     snapshot = now.replace(present, next);
     if (next == null) {
-      contenders.take(callee.options.match(), callee.uri).forEach(one -> enter(one, List.of()));
+      contenders.take(callee.options, callee.uri).forEach(one -> enter(one, List.of()));
     }
   }
 

@@ -59,6 +59,41 @@ class LastResortScenarioTest extends ScenarioTest {
             """);
   }
 
+  /** A has replaced B, whose node does not know that yet. Then A waits for resumption. */
+  @PlayedIn(Topology.THREE_NODES_ENCODED)
+  void oneThatUnregistersDoesNotAffectTheOrdinaryCallees() {
+    scenario().authorizer().setOpen(true);
+    play(
+        """
+        A connects
+        A -> [1, 'lenient', {'x_resumable': true, 'roles': {'callee': {}}}]
+        A <- [2, *, {'x_resume_token': $token, ...}]
+        B joins lenient
+        C connects to node 1
+        C -> [1, 'lenient', {'roles': {'caller': {}, 'callee': {}}}]
+        C <- [2, *, {...}]
+        C -> [64, 1, {'x_last_resort': true}, 'com.stock']
+        C <- [65, 1, $far]
+        B -> [64, 1, {}, 'com.stock']
+        B <- [65, 1, $old]
+        node 2 freezes
+        A -> [64, 1, {'force_reregister': true}, 'com.stock']
+        A <- [65, 1, $new]
+        A is lost
+        C -> [66, 2, $far]
+        C <- [67, 2]
+        A connects to node 1
+        A -> [1, 'lenient', {'x_resume_token': '$token', 'x_resume_received': 1, 'roles': {'callee': {}}}]
+        A <- [2, *, {'x_resumed': true, ...}]
+        node 2 thaws
+        B <- [67, 0, {'registration': $old, ...}]
+        C -> [48, 3, {}, 'com.stock']
+        A <- [68, 1, $new, {}]
+        A -> [70, 1, {}]
+        C <- [50, 3, {}]
+        """);
+  }
+
   @Test
   void theNextOneIsAskedWhenOneHasNobodyBehindIt() {
     play(
