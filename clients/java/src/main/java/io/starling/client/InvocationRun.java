@@ -4,9 +4,11 @@ import io.starling.client.session.InvocationListener;
 import io.starling.client.session.OpenInvocation;
 import io.starling.client.session.SessionEnd;
 import io.starling.wamp.message.CancelMode;
+import io.starling.wamp.message.Feature;
 import io.starling.wamp.message.Interrupt;
 import io.starling.wamp.message.Passthru;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Role;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
@@ -69,6 +71,9 @@ final class InvocationRun implements InvocationListener {
   }
 
   boolean progress(@Nullable Passthru passthru, Payload payload) {
+    if (passthru != null && !link.info().router().has(Role.DEALER, Feature.PAYLOAD_PASSTHRU_MODE)) {
+      return false;
+    }
     Payload encoded = core.mapper().encode(payload);
     boolean isTaken = core.offer(() -> link.session().progress(open, passthru, encoded));
     if (!isTaken && isTask && !isInterrupted) {

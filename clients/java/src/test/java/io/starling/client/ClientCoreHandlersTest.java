@@ -314,6 +314,30 @@ class ClientCoreHandlersTest extends ClientCoreFixture {
     assertThat(connector.last().takeSent()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void progressReportsWhetherTheRouterTakesPassthru(boolean hasPassthru) {
+    ClientCore core = core();
+    var _ = core.start();
+    loop.run();
+    Map<String, ?> features =
+        Map.of("progressive_call_results", true, "payload_passthru_mode", hasPassthru);
+    connector.last().join(Map.of("dealer", Map.of("features", features)));
+    loop.run();
+    PassthruPayload packed =
+        new PassthruPayload(new Passthru("x_custom", null, null, null), new byte[] {1});
+    List<Boolean> reported = new ArrayList<>();
+    register(core, 8, call -> reported.addAll(List.of(call.progress(packed), call.progress(1))));
+    InvocationDetails details =
+        InvocationDetails.of(null, null, -1, true, false, 0, null, Map.of());
+
+    connector.last().receive(new io.starling.wamp.message.Invocation(1, 8, details, Payload.EMPTY));
+    loop.run();
+
+    assertThat(connector.last().takeSent()).hasSize(hasPassthru ? 3 : 2);
+    assertThat(reported).containsExactly(hasPassthru, true);
+  }
+
   private static io.starling.wamp.message.Invocation invocation(long request, long registration) {
     return new io.starling.wamp.message.Invocation(
         request, registration, InvocationDetails.DEFAULT, Payload.EMPTY);

@@ -54,8 +54,12 @@ final class FakeConnector implements Connector {
 
     /** Opens the connection and lets the client join. */
     void join() {
+      join(FakeRouter.FEATURES);
+    }
+
+    void join(Map<String, ?> roles) {
       listener.opened(this);
-      receive(new Welcome(7, Map.of("roles", FakeRouter.FEATURES)));
+      receive(new Welcome(7, Map.of("roles", roles)));
     }
 
     void receive(Message... messages) {
