@@ -36,9 +36,15 @@ public enum GrantRule {
   /** Describes the grant that a strict rule demands, for an error message. */
   public String describe(String permission, Uri procedure) {
     return this == EXACT
-        ? "a %s grant on the exact URI %s; a broader grant is not enough"
-            .formatted(permission, procedure)
-        : "a %s grant that names %s or its namespace; a grant on all URIs is not enough"
-            .formatted(permission, procedure);
+        ? "a "
+            + permission
+            + " grant on the exact URI "
+            + procedure
+            + "; a broader grant is not enough"
+        : "a "
+            + permission
+            + " grant that names "
+            + procedure
+            + " or its namespace; a grant on all URIs is not enough";
   }
 }

@@ -140,9 +140,11 @@ final class ImportedRealm {
     List<String> declared = able.stream().filter(role -> !role.equals(TRUSTED)).toList();
     if (declared.size() > 1) {
       source.note(
-          "the roles %s may all register %s, and so decide access. Keep only the backend's grant"
-                  .formatted(String.join(", ", declared), procedure)
-              + " on that URI");
+          "the roles "
+              + String.join(", ", declared)
+              + " may all register "
+              + procedure
+              + ", and so decide access. Keep only the backend's grant on that URI");
     }
     Rule exact = new Rule(Effect.ALLOW, List.of(Rule.REGISTER), procedure, MatchPolicy.EXACT);
     return able.stream().map(role -> exact.toMapping(holders(role))).toList();
