@@ -18,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts the connections of a listening socket and gives them to the loops in turn.
+ * Accepts the connections of a listening socket and assigns them to the loops round-robin.
  *
- * <p>One thread accepts for all loops, instead of a listening socket per loop with {@code
- * SO_REUSEPORT}: that spreads connections by a hash of their addresses, and with few of them a loop
- * may get all and another none. In turn they differ by one, and limits are counted in one place.
+ * <p>One thread accepts for all loops. A socket per loop with {@code SO_REUSEPORT} would spread
+ * connections by address hash, so one loop could get all of a few connections. With round-robin,
+ * the loops differ by at most one, and limits are counted in one place.
  *
  * <p>Threads: confined to the accepting event loop.
  */
@@ -30,7 +30,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
 
   private static final Logger log = LoggerFactory.getLogger(Acceptor.class);
 
-  /** How long accepting rests after a failure, such as too many open files. */
+  /** How long accepting pauses after a failure, such as too many open files. */
   private static final long FAILURE_PAUSE_MILLIS = 200;
 
   private static final long HANDSHAKE_PAUSE_MILLIS = 10;
@@ -42,16 +42,16 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
   private final @Nullable KeepAlive tcp;
   private int turn;
 
-  /** The number of reasons why no connections are accepted now. */
+  /** The number of active pauses. Accepting resumes at 0. */
   private int pauses;
 
-  /** The queue in which connections of the present batch wait, if any do. */
+  /** The queue in which connections of the current batch wait, or null. */
   private @Nullable DeferredWork congested;
 
   /**
-   * Makes a handler for a listening socket.
+   * Creates the handler of a listening socket.
    *
-   * @param tcp how connections are watched, null when they are none of TCP
+   * @param tcp the TCP keep-alive settings, or null for a Unix socket
    */
   Acceptor(
       List<NettyLoop> loops,
@@ -178,7 +178,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     pause(context.channel(), TimeUnit.MILLISECONDS.toNanos(FAILURE_PAUSE_MILLIS));
   }
 
-  /** Sets a connection's pipeline up on its loop, and goes. */
+  /** Builds a connection's pipeline on its loop, and then removes itself. */
   private static final class Entry extends ChannelInboundHandlerAdapter {
 
     private final ConnectionInitializer entrance;

@@ -11,22 +11,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts connections, in all and per address, and says when there are too many or when they come
- * too fast.
+ * Enforces the connection limits: in total, per address, and the accept rate.
  *
- * <p>Threads: {@link #delayNanos} belongs to the accepting thread, all else is safe for all.
+ * <p>Threads: {@link #delayNanos} is for the accepting thread. The rest is safe for all.
  */
 final class ConnectionGate {
 
   private static final Logger log = LoggerFactory.getLogger(ConnectionGate.class);
 
-  /** Listeners for administration can exceed the limits by so many connections. */
+  /** Admin listeners can exceed the limits by this many connections. */
   static final int RESERVED = 8;
 
-  /** So many connections of an address can wait to be told that they are refused. */
+  /** Maximum connections per address that wait for an error response. */
   private static final int WAITING_REFUSALS_MAX = 8;
 
-  /** What the limit of its address means for a connection. */
+  /** The result of checking the per-address limit. */
   enum Admission {
     ADMIT,
     /** Answer the client's first request with an error. */
@@ -62,7 +61,7 @@ final class ConnectionGate {
     perAddress.setMax(limits.perAddress());
   }
 
-  /** Counts one more connection; false when there are too many, and then it is not counted. */
+  /** Counts a new connection. Returns false, without counting it, at the total limit. */
   boolean enter(ListenerPurpose purpose) {
     int reserve = purpose == ListenerPurpose.ADMINISTRATION ? RESERVED : 0;
     if (total.incrementAndGet() - reserve > totalMax) {
@@ -77,24 +76,22 @@ final class ConnectionGate {
     return true;
   }
 
-  /** Returns whether connections for administration use their reserve now. */
+  /** Returns whether admin connections are using their reserve. */
   boolean usesReserve() {
     return total.get() > totalMax;
   }
 
-  /** Counts one connection less. */
   void leave() {
     if (total.decrementAndGet() == 0 && closing) {
       empty.complete(null);
     }
   }
 
-  /** Returns the number of connections. */
   int count() {
     return total.get();
   }
 
-  /** Completes when there are no connections any more; no new ones may be accepted by then. */
+  /** Completes when the last connection has closed. Accepting must have stopped. */
   CompletableFuture<Void> whenEmpty() {
     closing = true;
     if (total.get() == 0) {
@@ -103,7 +100,7 @@ final class ConnectionGate {
     return empty;
   }
 
-  /** Counts a connection from an address, whose end {@link #leave(InetAddress)} has to follow. */
+  /** Counts a connection from an address. Always pair it with {@link #leave(InetAddress)}. */
   Admission enter(InetAddress address, ListenerPurpose purpose) {
     int excess = perAddress.enterAndGetExcess(address);
     if (purpose == ListenerPurpose.ADMINISTRATION) {
@@ -122,7 +119,6 @@ final class ConnectionGate {
     return excess <= WAITING_REFUSALS_MAX ? Admission.REFUSE : Admission.CLOSE;
   }
 
-  /** Counts a connection from an address as gone. */
   void leave(InetAddress address) {
     perAddress.leave(address);
   }

@@ -45,31 +45,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a listener does with each connection before its framing begins: it finds out the client's
- * address, counts it, and builds the pipeline: PROXY header, TLS, then raw socket or HTTP.
+ * Sets up each connection of a listener: determines the client's address, applies the per-address
+ * limit, and builds the pipeline (PROXY header, TLS, then raw socket or HTTP).
  *
  * <p>Threads: safe for all loops.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 final class ConnectionInitializer implements ListenerContext {
 
   private static final Logger log = LoggerFactory.getLogger(ConnectionInitializer.class);
 
-  /** How long a client beyond the limit of its address has to ask, and to read the refusal. */
+  /** How long a client over the per-address limit has to send a request and read the refusal. */
   private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(2);
 
   private static final AttributeKey<Boolean> TOO_MANY =
       AttributeKey.valueOf(ConnectionInitializer.class, "tooMany");
 
-  /** The client's address where it is not the connection's. */
+  /** The client's address from the PROXY header. */
   private static final AttributeKey<InetAddress> CLIENT =
       AttributeKey.valueOf(ConnectionInitializer.class, "client");
 
-  /** How to count the clients of a proxy, which may change from one request to the next. */
+  /** Set on a proxy's connection, whose client address can change with each request. */
   private static final AttributeKey<ConnectionRelease> FORWARDED =
       AttributeKey.valueOf(ConnectionInitializer.class, "forwarded");
 
-  /** What all entrances of a transport share. */
+  /** The state that all listeners of a transport share. */
   record Surroundings(
       ByteBufAllocator allocator,
       @Nullable RecvByteBufAllocator receive,
@@ -130,7 +130,7 @@ final class ConnectionInitializer implements ListenerContext {
         && surroundings.unfinished.mustPause(System.nanoTime());
   }
 
-  /** Says whether the listener takes no new clients. */
+  /** Sets whether the listener refuses new clients. */
   void suspend(boolean suspended) {
     isSuspended = suspended;
   }
@@ -145,7 +145,7 @@ final class ConnectionInitializer implements ListenerContext {
     return purpose == ListenerPurpose.CLIENTS || !surroundings.gate.usesReserve();
   }
 
-  /** Ends what outlives connections. */
+  /** Closes the HTTP transports, which outlive connections. */
   void close() {
     http.close();
   }
@@ -196,7 +196,7 @@ final class ConnectionInitializer implements ListenerContext {
     }
   }
 
-  /** The client speaks for itself, or a proxy that says in each request for whom it speaks. */
+  /** Admits a connection without a PROXY header. An HTTP proxy names the client per request. */
   private void admitDirect(Channel channel, NettyLoop loop, ConnectionRelease connectionRelease) {
     InetAddress peer = peer(channel);
     if (peer != null && isProxy(peer) && listener.kind() == Listener.Kind.HTTP) {
@@ -221,7 +221,7 @@ final class ConnectionInitializer implements ListenerContext {
         });
   }
 
-  /** A connection beyond the limit is closed soon, whatever its protocol and its client do. */
+  /** A connection over the limit is closed soon, regardless of its protocol and client. */
   private void limitByAddress(
       InetAddress client, Channel channel, ConnectionRelease connectionRelease) {
     switch (count(client, channel, connectionRelease)) {
@@ -271,7 +271,7 @@ final class ConnectionInitializer implements ListenerContext {
     }
   }
 
-  /** The version is agreed upon in TLS, and without TLS it shows in the first octets. */
+  /** Selects the HTTP version by ALPN or, without TLS, from the first bytes. */
   private void speakHttp(Channel channel, NettyLoop loop) {
     Runnable one = () -> HttpPipeline.install(loop, channel, this, http);
     Runnable two = () -> Http2Connection.install(loop, channel, this, http);
@@ -284,7 +284,7 @@ final class ConnectionInitializer implements ListenerContext {
     }
   }
 
-  /** Waits for the protocol that TLS agrees upon (ALPN), and goes. */
+  /** Waits for the protocol that ALPN negotiates, and then removes itself. */
   private static final class Agreement extends ApplicationProtocolNegotiationHandler {
 
     private final Runnable one;
@@ -303,7 +303,7 @@ final class ConnectionInitializer implements ListenerContext {
 
     @Override
     protected void handshakeFailure(ChannelHandlerContext context, Throwable cause) {
-      // It is counted, and the channel closes by itself.
+      // The failure is counted elsewhere, and the channel closes by itself.
     }
 
     @Override
@@ -389,7 +389,7 @@ final class ConnectionInitializer implements ListenerContext {
     }
   }
 
-  /** Tells of what may be a client that makes its address up, or a proxy that is set up wrongly. */
+  /** Warns of contradicting headers: a spoofed client address, or a misconfigured proxy. */
   private void contradicted(Channel channel) {
     if (contradictionWarning.admits(System.nanoTime())) {
       log.atWarn()
@@ -403,18 +403,16 @@ final class ConnectionInitializer implements ListenerContext {
   }
 
   /**
-   * Who has sent a request.
+   * The sender of a request.
    *
-   * @param scheme by which it was sent, as far as a trusted proxy says so; else empty
-   * @param isClient whether trusted proxies name the sender, and no one before it
+   * @param scheme the request's scheme according to a trusted proxy, or empty
+   * @param isClient whether trusted proxies vouch for the whole forwarding chain
    * @param chain as in {@link ConnectionInfo}
    */
   private record Sender(
       @Nullable InetAddress address, String scheme, boolean isClient, List<String> chain) {}
 
-  /**
-   * Returns who has sent a request by a way that was told: whom the last trusted proxy speaks of.
-   */
+  /** Follows a forwarding header backwards, to the first address that is not a trusted proxy. */
   private Sender sender(@Nullable InetAddress peer, Hops.Told told) {
     if (peer == null || !isProxy(peer)) {
       return new Sender(peer, "", false, List.of());
@@ -480,7 +478,7 @@ final class ConnectionInitializer implements ListenerContext {
   private static @Nullable String subject(SslHandler encryption) {
     SSLEngine engine = encryption.engine();
     if (!engine.getNeedClientAuth() && !engine.getWantClientAuth()) {
-      return null; // Saves the exception.
+      return null; // Avoids the cost of the exception.
     }
     try {
       return engine.getSession().getPeerPrincipal().getName();

@@ -9,9 +9,9 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts a connection as gone when it is: one object per connection, whatever was counted for it.
+ * Releases a connection's total and per-address counts when it closes.
  *
- * <p>Threads: made by the accepting thread, then confined to the connection's loop.
+ * <p>Threads: created by the accepting thread, then confined to the connection's loop.
  */
 final class ConnectionRelease implements ChannelFutureListener {
 
@@ -29,7 +29,7 @@ final class ConnectionRelease implements ChannelFutureListener {
   /**
    * Watches a connection that the gate has counted.
    *
-   * @param gone counts its end
+   * @param gone incremented when the connection closes
    */
   static ConnectionRelease watch(
       Channel channel, ConnectionGate gate, NettyLoop loop, TransportCounter gone) {
@@ -38,9 +38,7 @@ final class ConnectionRelease implements ChannelFutureListener {
     return connectionRelease;
   }
 
-  /**
-   * Counts the connection for an address as well, instead of one that it was counted for before.
-   */
+  /** Counts the connection against an address, and releases the previous address. */
   ConnectionGate.Admission count(InetAddress client, ListenerPurpose purpose) {
     forget();
     address = client;

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class HandshakeThreads implements Executor {
 
-  /** So many steps keep a thread busy for 20 ms to 200 ms, depending on the key. */
+  /** This many steps keep a thread busy for 20 ms to 200 ms, depending on the key. */
   static final int STEPS_PER_THREAD = 16;
 
   private final ExecutorService threads;

@@ -37,9 +37,9 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How the operating system is asked for I/O. */
+/** The operating system's I/O interface. */
 public enum IoBackend {
-  /** The best that works here: epoll, which was measured ahead of io_uring in fan-out, or NIO. */
+  /** Uses epoll if available, otherwise NIO. In fan-out, epoll measured faster than io_uring. */
   AUTO,
   /** Linux's epoll. */
   EPOLL,
@@ -50,13 +50,13 @@ public enum IoBackend {
 
   private static final Pattern SYSTEM_CALL = Pattern.compile("^.* failed with error\\(-?\\d+\\): ");
 
-  /** Returns the name as people write it: {@code io_uring}. */
+  /** Returns the lower-case name, such as {@code io_uring}. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the backend that is meant here and now, never {@link #AUTO}. */
+  /** Returns the concrete backend for this host, never {@link #AUTO}. */
   IoBackend resolve() {
     return switch (this) {
       case AUTO -> Epoll.isAvailable() ? EPOLL : NIO;
@@ -72,7 +72,7 @@ public enum IoBackend {
     };
   }
 
-  /** Returns the backend that an event loop works with. */
+  /** Returns the backend that an event loop uses. */
   public static IoBackend of(EventLoop loop) {
     if (loop instanceof IoEventLoop io && !io.isIoType(NioIoHandler.class)) {
       return io.isIoType(EpollIoHandler.class) ? EPOLL : IO_URING;
@@ -80,7 +80,7 @@ public enum IoBackend {
     return NIO;
   }
 
-  /** Does something when an event loop has looked at I/O once more. */
+  /** Runs a task after the event loop has next polled for I/O. */
   public static void runBehindIo(EventLoop loop, Runnable work) {
     NettyLoop.runBehindIo(loop, work);
   }
@@ -97,7 +97,7 @@ public enum IoBackend {
     }
   }
 
-  /** Makes the I/O of an event loop. */
+  /** Returns the factory of an event loop's I/O handler. */
   public IoHandlerFactory handlers() {
     return switch (resolve()) {
       case EPOLL -> EpollIoHandler.newFactory();
@@ -106,7 +106,7 @@ public enum IoBackend {
     };
   }
 
-  /** Makes a listening socket for an address of the network or of the file system. */
+  /** Creates a listening socket for a TCP or Unix address. */
   public ServerChannel serverChannel(SocketAddress address) {
     boolean unix = address instanceof UnixDomainSocketAddress;
     return switch (resolve()) {
@@ -117,7 +117,7 @@ public enum IoBackend {
     };
   }
 
-  /** Makes a socket that connects to another host. */
+  /** Creates an outbound TCP socket. */
   public SocketChannel socketChannel() {
     return switch (resolve()) {
       case EPOLL -> new EpollSocketChannel();
@@ -126,7 +126,7 @@ public enum IoBackend {
     };
   }
 
-  /** Makes a socket for datagrams. */
+  /** Creates a UDP socket. */
   public DatagramChannel datagramChannel() {
     return switch (resolve()) {
       case EPOLL -> new EpollDatagramChannel();
@@ -135,7 +135,7 @@ public enum IoBackend {
     };
   }
 
-  /** Tells why there is no listening socket, without the system call that Netty names. */
+  /** Describes a bind failure, without the system call that Netty's message names. */
   public static IOException cannotListen(SocketAddress address, Exception failed) {
     String where =
         address instanceof InetSocketAddress internet

@@ -13,28 +13,27 @@ import io.starling.transport.limits.SilenceLimits;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * When the kernel asks a silent TCP peer whether it is still there, and gives it up. That finds
- * dead peers on raw sockets, whose clients are sent no pings.
+ * TCP keep-alive settings. They detect dead peers on raw sockets, whose clients get no pings.
  *
- * <p>It asks nothing while it still sends what the peer has not acknowledged: see {@link
+ * <p>The kernel sends no probes while it has unacknowledged data: see {@link
  * io.starling.transport.link.VanishedPeers}.
  *
- * @param seconds the silence before the first question, and between questions; 0 leaves it to the
- *     kernel, which waits for two hours
- * @param missed the unanswered questions after which the connection is closed
+ * @param seconds the idle time before the first probe, and between probes; 0 uses the kernel's
+ *     default of two hours
+ * @param missed the number of unanswered probes after which the connection is closed
  */
 record KeepAlive(int seconds, int missed) {
-  /** The longest time that Linux takes. */
+  /** The maximum that Linux accepts. */
   private static final int SECONDS_MAX = 32_767;
 
-  /** Returns the same times as for pings. */
+  /** Derives the settings from the ping interval and the ping limit. */
   static KeepAlive of(SilenceLimits limits) {
-    // Rounded up: the kernel counts whole seconds, and takes no 0.
+    // Rounds up, because the kernel counts whole seconds and rejects 0.
     long seconds = limits.pingInterval().plusNanos(999_999_999).toSeconds();
     return new KeepAlive((int) Math.min(SECONDS_MAX, seconds), limits.pingMissed());
   }
 
-  /** Lets the kernel watch a connection. */
+  /** Enables keep-alive on a connection. */
   void watch(Channel connection) {
     ChannelConfig config = connection.config();
     config.setOption(ChannelOption.SO_KEEPALIVE, true);

@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * @param name the name in the configuration
- * @param kind what is spoken
+ * @param kind the protocol
  * @param addresses where it listens: {@link InetSocketAddress} or {@link UnixDomainSocketAddress}
  * @param realms the realms that clients may join here, empty for all
- * @param formats the serializers that are spoken here
- * @param tls how connections are encrypted, or null for not at all
+ * @param formats the accepted serializers
+ * @param tls null for no encryption
  * @param proxies the proxies in front of it
- * @param http how HTTP and WebSocket behave, for the kinds that speak them
- * @param routes what HTTP serves besides WebSocket
- * @param socketMode who may connect to a Unix socket, by the permissions of its file
+ * @param http the HTTP and WebSocket settings, for an HTTP listener
+ * @param routes the HTTP routes other than WebSocket
+ * @param socketMode the file permissions of a Unix socket, which decide who may connect
  * @param protocol what a listener of the kind {@link Kind#STREAM} serves; otherwise null
  */
 public record Listener(
@@ -56,7 +56,7 @@ public record Listener(
   private static final Set<SerializerFormat> ALL_FORMATS =
       Set.copyOf(EnumSet.allOf(SerializerFormat.class));
 
-  /** What a listener speaks. */
+  /** A listener's protocol. */
   public enum Kind {
     /** HTTP with WebSockets. */
     HTTP,
@@ -118,50 +118,46 @@ public record Listener(
         protocol);
   }
 
-  /** Returns the protocols that TLS agrees upon with clients that ask; empty for none. */
+  /** Returns the protocols offered in ALPN, or an empty list. */
   List<String> protocols() {
     return kind == Kind.HTTP && http.http2() != null
         ? List.of(ApplicationProtocolNames.HTTP_2, ApplicationProtocolNames.HTTP_1_1)
         : List.of();
   }
 
-  /** Returns the same listener that admits only some realms. */
+  /** Returns a copy that admits only the given realms. */
   public Listener withRealms(Set<String> some) {
     return new Listener(
         name, kind, addresses, some, formats, tls, proxies, http, routes, socketMode, protocol);
   }
 
-  /** Returns the same listener that speaks only some serializers. */
+  /** Returns a copy that accepts only the given serializers. */
   public Listener withFormats(Set<SerializerFormat> some) {
     return new Listener(
         name, kind, addresses, realms, some, tls, proxies, http, routes, socketMode, protocol);
   }
 
-  /** Returns the same listener that encrypts. */
   public Listener withTls(TlsSettings some) {
     return new Listener(
         name, kind, addresses, realms, formats, some, proxies, http, routes, socketMode, protocol);
   }
 
-  /** Returns the same listener behind proxies. */
   public Listener withProxies(ProxySettings some) {
     return new Listener(
         name, kind, addresses, realms, formats, tls, some, http, routes, socketMode, protocol);
   }
 
-  /** Returns the same listener with other settings of HTTP. */
   public Listener withHttp(HttpSettings other) {
     return new Listener(
         name, kind, addresses, realms, formats, tls, proxies, other, routes, socketMode, protocol);
   }
 
-  /** Returns the same listener with other routes. */
   public Listener withRoutes(HttpRoutes other) {
     return new Listener(
         name, kind, addresses, realms, formats, tls, proxies, http, other, socketMode, protocol);
   }
 
-  /** Returns the same listener with other permissions of its Unix socket's file. */
+  /** Returns a copy with other permissions for its Unix socket file. */
   public Listener withSocketMode(Set<PosixFilePermission> mode) {
     return new Listener(
         name, kind, addresses, realms, formats, tls, proxies, http, routes, mode, protocol);

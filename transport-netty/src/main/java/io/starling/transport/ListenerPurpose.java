@@ -1,6 +1,6 @@
 package io.starling.transport;
 
-/** Whom a listener serves. */
+/** The kind of client that a listener serves. */
 public enum ListenerPurpose {
   /** Applications. */
   CLIENTS,

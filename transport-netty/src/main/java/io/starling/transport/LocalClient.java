@@ -30,32 +30,32 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client inside this process, for what speaks another protocol than WAMP at the edge of a node.
- * To the router it is a client as any other, that has to say HELLO and to prove who it is, and that
- * rights and limits hold for; so its messages are encoded once, and their sizes count.
+ * An in-process client, for features that serve another protocol than WAMP. The router treats it
+ * like any other client: it must send HELLO and authenticate, and permissions and limits apply. Its
+ * messages are encoded once, so that size limits apply too.
  *
  * <pre>{@code
  * LocalClient client = transport.connect(origin, receiver);
  * client.execute(() -> client.send(new Hello(...)));
  * }</pre>
  *
- * <p>Threads: lives on one event loop, on which the receiver is called; {@link #execute} and {@link
- * #schedule} bring work there from any thread, all else belongs there.
+ * <p>Threads: confined to one event loop, which also calls the receiver. {@link #execute} and
+ * {@link #schedule} are safe from any thread.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What is scheduled sees for itself what has become.
+@SuppressWarnings("FutureReturnValueIgnored") // Scheduled tasks check the state themselves.
 public final class LocalClient {
 
-  /** Is told of what the router says; on the loop. */
+  /** Receives the router's messages, on the loop. */
   public interface Receiver {
 
     /**
-     * Takes a message.
+     * Handles a message.
      *
-     * @param message its payload is only borrowed
+     * @param message its payload is valid only during the call
      */
     void received(Message message);
 
-    /** Returns about how many bytes wait here, so that the router does not read on from disk. */
+    /** Estimates the bytes queued here. A long queue pauses the router's reading from disk. */
     default long queuedBytes() {
       return 0;
     }
@@ -81,7 +81,7 @@ public final class LocalClient {
   }
 
   /**
-   * A message that the router has not been given yet.
+   * A message that waits for delivery to the router.
    *
    * @param buffer holds its payload
    */
@@ -104,7 +104,7 @@ public final class LocalClient {
     this.serializer = loop.serializer(SerializerFormat.JSON);
   }
 
-  /** Connects on a loop; the router is told before anything that is executed later. */
+  /** Connects on a loop. The connection exists before any later task runs. */
   static LocalClient connect(NettyLoop loop, Origin origin, Receiver receiver) {
     LocalClient client = new LocalClient(loop, receiver);
     client.execute(
@@ -117,13 +117,13 @@ public final class LocalClient {
   }
 
   /**
-   * Encodes arguments before they are sent, on any thread. Long ones would take the loop's time
-   * from its other clients.
+   * Encodes a payload in advance, on any thread, so that a large one does not delay the loop's
+   * other clients.
    *
-   * @throws IllegalArgumentException when no message can have them
+   * @throws IllegalArgumentException if the payload cannot be serialized
    */
   public static Payload encoded(Payload payload) {
-    // Has all values that JSON has, and a long text as it is, which JSON escapes.
+    // CBOR can represent all JSON values, and does not escape long strings.
     Serializer serializer = new Serializers().of(SerializerFormat.CBOR);
     Message message = new Result(1, ResultDetails.DEFAULT, payload);
     return encoded(message, serializer, Unpooled.buffer()).message.payload();
@@ -134,13 +134,12 @@ public final class LocalClient {
     return connection == null ? null : loop.core().handle(connection);
   }
 
-  /** Returns the loop that it lives on. */
   public EventLoop eventLoop() {
     return loop.eventLoop();
   }
 
   /**
-   * Does something on the loop, soon; from any thread.
+   * Runs a task on the loop. Safe from any thread.
    *
    * @throws java.util.concurrent.RejectedExecutionException when the node has stopped
    */
@@ -149,7 +148,7 @@ public final class LocalClient {
   }
 
   /**
-   * Does something on the loop later; from any thread.
+   * Runs a task on the loop after a delay. Safe from any thread.
    *
    * @throws java.util.concurrent.RejectedExecutionException when the node has stopped
    */
@@ -158,13 +157,13 @@ public final class LocalClient {
   }
 
   /**
-   * Sends a message, which reaches the router when what the loop does now is done: so it may be
-   * sent from anywhere on the loop, and the answer never comes before this returns. One to a
-   * connection that is closed is lost.
+   * Queues a message, which reaches the router after the loop's current task. Any code on the loop
+   * can therefore call this, and no reply arrives before it returns. A closed connection drops the
+   * message.
    *
    * @param message encoded at once, unless its arguments were {@link #encoded} before
-   * @throws IllegalArgumentException when it has what no message can have, such as a value that
-   *     JSON cannot express, or lists nested too deeply; nothing is sent
+   * @throws IllegalArgumentException if it cannot be serialized, for example a value that JSON
+   *     cannot express, or lists nested too deeply; nothing is sent
    */
   public void send(Message message) {
     assert loop.checkThread();
@@ -209,7 +208,7 @@ public final class LocalClient {
     }
   }
 
-  /** Closes the connection without a GOODBYE, behind what was sent. Idempotent. */
+  /** Closes the connection without a GOODBYE, after the messages already sent. Idempotent. */
   public void disconnect() {
     execute(this::end);
   }
@@ -226,7 +225,7 @@ public final class LocalClient {
     }
   }
 
-  /** What the router sees. */
+  /** The router's side of the connection. */
   private final class LocalLink implements Link {
 
     @Override
@@ -258,7 +257,7 @@ public final class LocalClient {
       return receiver.wantsReceiverLists();
     }
 
-    /** Who is slow reads less from disk, and gets calls and live events nevertheless. */
+    /** A slow receiver only throttles reading from disk. It still gets calls and live events. */
     @Override
     public boolean isAbove(long queued) {
       return false;

@@ -71,13 +71,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: safe for all; {@link #open} and {@link #close(Duration)} block and must not be called
  * from an event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 public final class NettyTransport implements AutoCloseable {
 
   private static final Duration CLOSE_DEFAULT = Duration.ofSeconds(10);
   private static final int WATER_HIGH = 64 << 10;
 
-  /** The connections that may wait to be accepted, per listener. */
+  /** The kernel's accept backlog, per listening socket. */
   private static final int BACKLOG = 4096;
 
   private final TransportSettings settings;
@@ -101,7 +101,7 @@ public final class NettyTransport implements AutoCloseable {
   private final WriteBufferWaterMark waterMark;
   private final Map<String, List<Channel>> open = new LinkedHashMap<>();
 
-  /** Where each suspended listener was open. */
+  /** The addresses at which each suspended listener was open. */
   private final Map<String, List<SocketAddress>> suspended = new HashMap<>();
 
   private final List<ConnectionInitializer> entrances = new CopyOnWriteArrayList<>();
@@ -127,8 +127,8 @@ public final class NettyTransport implements AutoCloseable {
     this.workers =
         new MultiThreadIoEventLoopGroup(
             router.loops(), new DefaultThreadFactory("starling-loop"), backend.handlers());
-    // A thread of its own keeps bursts of connections away from the loops. Beside a single loop it
-    // would only add a wake-up to each connection.
+    // A separate thread keeps connection bursts away from the loops. With a single loop, it would
+    // only add a wake-up per connection.
     this.acceptors =
         router.loops() == 1
             ? workers
@@ -156,10 +156,10 @@ public final class NettyTransport implements AutoCloseable {
   }
 
   /**
-   * Starts a thread for each loop of a router, which from now on belongs to it. No listener is open
-   * yet.
+   * Starts a thread for each of a router's loops, which is then confined to that thread. No
+   * listener is open yet.
    *
-   * @param limits the limits that the router has
+   * @param limits the router's limits
    */
   public static NettyTransport start(Router router, Limits limits, TransportSettings settings) {
     NettyTransport transport = new NettyTransport(router, limits, settings);
@@ -181,8 +181,9 @@ public final class NettyTransport implements AutoCloseable {
   /**
    * Opens a listener.
    *
-   * @return the addresses it listens on, with the ports that were chosen
-   * @throws IOException when an address cannot be listened on; none of the listener's is then open
+   * @return the bound addresses, with the ports that were chosen
+   * @throws IOException if an address cannot be bound; the listener's other addresses are then
+   *     closed
    */
   public synchronized List<SocketAddress> open(Listener listener, ListenerPurpose purpose)
       throws IOException {
@@ -231,7 +232,7 @@ public final class NettyTransport implements AutoCloseable {
     return addressesOf(channels);
   }
 
-  /** Looks for changed certificates until the listener is closed. */
+  /** Polls for changed certificates until the listener is closed. */
   private void keepFresh(ConnectionInitializer entrance, Channel server) {
     TlsContext context = entrance.tls();
     TlsSettings encryption = entrance.listener().tls();
@@ -289,17 +290,17 @@ public final class NettyTransport implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while binding " + address);
     } catch (Exception failed) {
-      // Netty throws what went wrong as it is, declared or not.
+      // Netty rethrows checked exceptions without declaring them.
       server.close();
       throw IoBackend.cannotListen(address, failed);
     }
   }
 
   /**
-   * Reads the certificates of all listeners again, for connections to come. That also happens by
-   * itself, at the interval of their settings, when their files have changed.
+   * Reloads all listeners' certificates for new connections. Changed files are also reloaded
+   * automatically, at the configured interval.
    *
-   * @throws IOException when those of a listener cannot be used; it keeps its old ones
+   * @throws IOException if a listener's files are unusable; it keeps its old certificates
    */
   public void reloadCertificates() throws IOException {
     IOException failure = null;
@@ -315,21 +316,21 @@ public final class NettyTransport implements AutoCloseable {
     }
   }
 
-  /** Returns the certificates that clients are shown now, by the names of listeners. */
+  /** Returns each listener's current server certificate, by listener name. */
   public Map<String, X509Certificate> certificates() {
     Map<String, X509Certificate> shown = new HashMap<>();
     certificates.forEach((name, context) -> shown.put(name, context.certificate()));
     return shown;
   }
 
-  /** Returns the certificates that listeners use now, by their names. */
+  /** Returns the certificates in use, by listener name. */
   public Map<String, ServedTls> servedTls() {
     Map<String, ServedTls> served = new HashMap<>();
     certificates.forEach((name, context) -> served.put(name, context.served()));
     return served;
   }
 
-  /** Changes which web pages can connect to a listener, if that is open or suspended. */
+  /** Changes the allowed origins of an open or suspended listener. */
   public void allowOrigins(
       String listener, List<String> origins, HttpSettings.Strangers strangers) {
     entrances.stream()
@@ -390,7 +391,7 @@ public final class NettyTransport implements AutoCloseable {
     return addresses;
   }
 
-  /** Returns what each loop has counted, and last what the accepting thread has. */
+  /** Returns each loop's counters, followed by the accepting thread's. */
   public List<TransportCounters> counters() {
     List<TransportCounters> all = new ArrayList<>();
     loops.forEach(loop -> all.add(loop.counters()));
@@ -398,7 +399,6 @@ public final class NettyTransport implements AutoCloseable {
     return all;
   }
 
-  /** Returns how the operating system is asked for I/O. */
   public IoBackend io() {
     return backend;
   }
@@ -409,7 +409,7 @@ public final class NettyTransport implements AutoCloseable {
     return List.copyOf(loops);
   }
 
-  /** Returns the memory for what clients have sent of messages that are not whole, in octets. */
+  /** Returns the bytes held for partly received messages. */
   public long unfinishedBytes() {
     return receiving.taken();
   }
@@ -419,34 +419,32 @@ public final class NettyTransport implements AutoCloseable {
     return memory;
   }
 
-  /** Returns the memory for what is queued for clients that do not keep up, in octets. */
+  /** Returns the bytes queued for slow clients. */
   public long outboundBytes() {
     return sending.taken();
   }
 
-  /**
-   * Returns whether every event loop does something within a time; one that hangs serves nobody.
-   */
+  /** Returns whether every event loop runs a task within the timeout, which detects a hung loop. */
   public boolean isResponsive(Duration most) throws InterruptedException {
     CountDownLatch answers = new CountDownLatch(loops.size());
     loops.forEach(loop -> loop.eventLoop().execute(answers::countDown));
     return answers.await(most.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Returns the threads of the router's loops, in the order of their numbers. */
+  /** Returns the executors of the router's loops, in loop order. */
   public List<Executor> executors() {
     return loops.stream().<Executor>map(NettyLoop::eventLoop).toList();
   }
 
-  /** Returns the number of connections, in whatever state. */
+  /** Returns the number of connections in any state. */
   public int connections() {
     return gate.count();
   }
 
   /**
-   * Closes the sockets of a listener until {@link #resume}, so that new clients are refused. Those
-   * that have a session stay. Connections of HTTP open no more sessions, and their next request
-   * that is of none is their last.
+   * Closes a listener's sockets until {@link #resume}, so that new clients are refused. Existing
+   * sessions stay. HTTP connections open no more sessions, and close after their next request that
+   * belongs to no session.
    */
   public synchronized void suspend(String listener) {
     List<Channel> channels = open.get(listener);
@@ -459,9 +457,9 @@ public final class NettyTransport implements AutoCloseable {
   }
 
   /**
-   * Opens a suspended listener at the addresses that it had, and returns them.
+   * Reopens a suspended listener at its previous addresses, and returns them.
    *
-   * @throws IOException when one of them is taken; then it stays suspended
+   * @throws IOException if an address is in use; the listener stays suspended
    */
   public synchronized List<SocketAddress> resume(String listener) throws IOException {
     List<SocketAddress> addresses = suspended.get(listener);
@@ -504,7 +502,7 @@ public final class NettyTransport implements AutoCloseable {
     return sumOfLoops(RouterLoop::clientsToMove);
   }
 
-  /** Sends at most so many clients of all loops away, as {@link RouterLoop#sendAway} does. */
+  /** Disconnects up to {@code most} clients across all loops; see {@link RouterLoop#sendAway}. */
   public int sendAway(int most, DisconnectMode disconnectMode) {
     int count = 0;
     for (NettyLoop loop : loops) {
@@ -524,17 +522,17 @@ public final class NettyTransport implements AutoCloseable {
   }
 
   /**
-   * Ends sessions that are at rest, as {@link RouterLoop#partFromIdle} does, and waits until that
-   * is on its way.
+   * Ends idle sessions, as {@link RouterLoop#partFromIdle} does, and waits until each loop has
+   * started that.
    *
-   * @param most at most so many of them on each loop
-   * @return how many sessions are open then
+   * @param most the maximum per loop
+   * @return the number of sessions that are still open
    */
   public int partFromIdle(int most, DisconnectMode disconnectMode) {
     return sumOfLoops(core -> core.partFromIdle(most, disconnectMode, System.nanoTime()));
   }
 
-  /** Brings the other sessions to rest, as {@link RouterLoop#comeToRest} does. */
+  /** Quiesces the remaining sessions, as {@link RouterLoop#comeToRest} does. */
   public void comeToRest(boolean evenInCall) {
     loops.forEach(
         loop ->
@@ -546,7 +544,9 @@ public final class NettyTransport implements AutoCloseable {
     return sumOfLoops(RouterLoop::sessionsInCall);
   }
 
-  /** Ends all sessions, and waits until that is on its way; open calls are answered first. */
+  /**
+   * Ends all sessions, and waits until each loop has started that. Open calls are answered first.
+   */
   public void partFromAll(DisconnectMode disconnectMode) {
     sumOfLoops(
         core -> {
@@ -562,7 +562,7 @@ public final class NettyTransport implements AutoCloseable {
   }
 
   /**
-   * Waits until no session is open, at most for a time. New ones may still be opened unless the
+   * Waits until no session is open, or until the timeout. New sessions can still open unless the
    * listeners are closed.
    */
   public void awaitNoSessions(Duration most) throws InterruptedException {
@@ -595,11 +595,11 @@ public final class NettyTransport implements AutoCloseable {
   }
 
   /**
-   * Stops accepting, parts from all clients, waits for them to go and cuts those that do not.
-   * Connections of HTTP are closed when their requests have been answered. Who calls it again waits
-   * for the first call's end.
+   * Stops accepting, ends all sessions, and waits for the clients to disconnect. It then closes the
+   * remaining connections by force. HTTP connections close after their responses. A second call
+   * waits for the first to finish.
    *
-   * @param patience how long to wait for clients; zero to cut at once
+   * @param patience how long to wait for clients; zero closes them at once
    */
   public void close(Duration patience, DisconnectMode disconnectMode) {
     if (!closed.compareAndSet(false, true)) {
@@ -620,7 +620,7 @@ public final class NettyTransport implements AutoCloseable {
     try {
       gate.whenEmpty().get(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | ExecutionException late) {
-      // Those that are left are cut.
+      // The shutdown below closes the remaining connections.
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -9,22 +9,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * How many connections this process may open. Each takes a file descriptor; without a limit below
- * that of the system, new connections would wait unseen, and the store could open no file.
+ * Computes the connection limit from the process's file descriptor limit. If connections used up
+ * the descriptors, new ones would wait unnoticed, and the store could not open files.
  */
 final class OpenFiles {
   private static final Path LIMITS = Path.of("/proc/self/limits");
   private static final Path OPEN = Path.of("/proc/self/fd");
   private static final Pattern SOFT_LIMIT = Pattern.compile("Max open files +(\\d+) .*");
 
-  /** For files of the store, links to other nodes, and connections of the gateway. */
+  /** Descriptors for the store's files, cluster links and the gateway's connections. */
   private static final int RESERVE = 64;
 
   private static final int LEAST = 16;
 
   private OpenFiles() {}
 
-  /** Returns the number of connections; without a known limit as many as there are numbers. */
+  /** Returns the connection limit, or {@code Integer.MAX_VALUE} if it is unknown. */
   static int connections() {
     try (Stream<Path> open = Files.list(OPEN)) {
       return connections(Files.readAllLines(LIMITS), open.count());
@@ -34,10 +34,10 @@ final class OpenFiles {
   }
 
   /**
-   * Returns the same.
+   * Computes the connection limit.
    *
    * @param limits the lines of {@code /proc/self/limits}
-   * @param open how many files are open already
+   * @param open the number of files that are already open
    */
   static int connections(List<String> limits, long open) {
     return limits.stream()

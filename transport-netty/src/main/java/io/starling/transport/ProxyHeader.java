@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for the header of the PROXY protocol, hands over the address in it, and goes.
+ * Reads the PROXY protocol header, passes on its address, and removes itself.
  *
  * <p>Threads: confined to its loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 final class ProxyHeader extends ChannelInboundHandlerAdapter {
 
   private final NettyLoop loop;
@@ -44,9 +44,9 @@ final class ProxyHeader extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Waits for the header of a connection.
+   * Waits for a connection's header.
    *
-   * @param next takes the client's address, or null when the proxy speaks for itself
+   * @param next receives the client's address, or null if the header names no client
    */
   static void await(
       NettyLoop loop, Channel channel, Duration timeout, Consumer<@Nullable InetAddress> next) {
@@ -64,7 +64,7 @@ final class ProxyHeader extends ChannelInboundHandlerAdapter {
     try {
       InetAddress address = address(header);
       loop.timers().cancel(timer);
-      // What follows the header is handed to what is in the pipeline then.
+      // The bytes after the header go to the handlers that this call adds.
       next.accept(address);
       context.pipeline().remove(this);
     } catch (IllegalArgumentException malformed) {
@@ -100,7 +100,7 @@ final class ProxyHeader extends ChannelInboundHandlerAdapter {
     channel.close();
   }
 
-  /** Charges the buffer of an unfinished header, which can have 64 KiB. */
+  /** Charges the buffer of an incomplete header, which can reach 64 KiB. */
   private static final class ChargedDecoder extends HAProxyMessageDecoder {
     private final ConnectionAccount.Charge input;
 

@@ -4,29 +4,29 @@ import java.net.InetAddress;
 import java.util.function.Predicate;
 
 /**
- * Proxies in front of a listener, and how they tell whose connection it is. Nobody else is
- * believed.
+ * The trusted proxies in front of a listener, and how they report the client's address. No other
+ * peer is trusted.
  *
- * @param trusted whether an address is a proxy's; from any loop
- * @param header whether connections begin with a header of the PROXY protocol, version 1 or 2
- * @param way the header that proxies write into requests of HTTP
+ * @param trusted tests whether an address is a proxy; called from any loop
+ * @param header whether connections begin with a PROXY protocol header, version 1 or 2
+ * @param way the forwarding header that the proxies add to HTTP requests
  */
 public record ProxySettings(Predicate<InetAddress> trusted, Header header, Way way) {
 
   /** No proxies. */
   public static final ProxySettings NONE = new ProxySettings(_ -> false, Header.OFF);
 
-  /** Proxies that write one header of the two, nobody says which. */
+  /** Accepts either forwarding header. */
   public ProxySettings(Predicate<InetAddress> trusted, Header header) {
     this(trusted, header, Way.EITHER);
   }
 
   /**
-   * The header that tells the way of a request. Most proxies write one of the two and pass the
-   * other on, which then is the client's own invention.
+   * The forwarding header to trust. Most proxies write one of the two and pass the other on
+   * unchanged, so a client can forge it.
    */
   public enum Way {
-    /** The one that is there; where both are, they have to name the same client. */
+    /** Whichever is present. If both are, they must name the same client. */
     EITHER,
     /** {@code Forwarded} (RFC 7239). */
     FORWARDED,
@@ -34,17 +34,16 @@ public record ProxySettings(Predicate<InetAddress> trusted, Header header, Way w
     X_FORWARDED_FOR
   }
 
-  /** Whether connections begin with a header of the PROXY protocol. */
+  /** Whether connections begin with a PROXY protocol header. */
   public enum Header {
-    /** Never: it is not understood. */
+    /** The header is not recognized. */
     OFF,
-    /** Those of trusted proxies may; anybody else's is not understood. */
+    /** The header is optional, and recognized only from trusted proxies. */
     OPTIONAL,
-    /** All do: one without it, or not from a trusted proxy, is closed. */
+    /** A connection without the header, or from an untrusted peer, is closed. */
     REQUIRED
   }
 
-  /** Returns whether an address is a trusted proxy's. */
   boolean isTrusted(InetAddress address) {
     return trusted.test(address);
   }

@@ -11,9 +11,9 @@ import io.starling.transport.link.FrameRoom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives all connections of a loop the same estimate of how much there is to read. Netty's default
- * keeps one for each connection, 130 octets that a million idle connections can do without; and
- * those that are busy at the same time tend to be alike.
+ * Shares one read size estimate among all connections of a loop. Netty's default costs 130 bytes
+ * per connection, which adds up with a million idle ones. Connections that are busy at the same
+ * time tend to be alike.
  *
  * <p>The estimate is too small for a connection that is busier than the others, such as a publisher
  * among subscribers that only acknowledge. That connection is read again, until it has supplied 64
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A connection in the middle of a long frame reads into its {@link FrameRoom}.
  *
- * <p>It fits transports that read within one call, which begins by resetting the estimate's state:
- * epoll and NIO. It does not fit io_uring, whose reads overlap.
+ * <p>This works with epoll and NIO, which reset the estimate and finish reading within one call. It
+ * does not work with io_uring, whose reads overlap.
  */
-@SuppressWarnings("deprecation") // Netty's interface as it is.
+@SuppressWarnings("deprecation") // Netty's interface uses deprecated types.
 final class SharedReceive implements RecvByteBufAllocator {
 
   private static final int MIN = 512;

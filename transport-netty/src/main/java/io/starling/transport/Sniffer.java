@@ -13,22 +13,22 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Finds out whether a connection begins with something that tells it from others, such as a header
- * of the PROXY protocol or the preface of HTTP/2, and goes. The first octet that differs decides:
- * Netty's own detections wait for twelve or more, and the handshake of a raw socket has four.
+ * Checks whether a connection begins with a signature, such as a PROXY protocol header or the
+ * HTTP/2 preface, and then removes itself. It decides at the first byte that differs. Netty's own
+ * detectors wait for at least 12 bytes, but a raw socket handshake has only 4.
  *
  * <p>Threads: confined to its loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 final class Sniffer extends ByteToMessageDecoder {
 
-  /** How headers of the PROXY protocol begin. */
+  /** The signatures of PROXY protocol versions 1 and 2. */
   static final List<byte[]> PROXY =
       List.of(
           "PROXY ".getBytes(StandardCharsets.US_ASCII),
           new byte[] {13, 10, 13, 10, 0, 13, 10, 'Q', 'U', 'I', 'T', 10});
 
-  /** How a client begins that knows that HTTP/2 is spoken (RFC 9113, section 3.4). */
+  /** The HTTP/2 connection preface (RFC 9113, section 3.4). */
   static final List<byte[]> HTTP2 =
       List.of("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
@@ -59,11 +59,11 @@ final class Sniffer extends ByteToMessageDecoder {
   }
 
   /**
-   * Waits for the first octets of a connection.
+   * Waits for the first bytes of a connection.
    *
-   * @param signatures what they may be
-   * @param match goes on when they are one of these
-   * @param other goes on when they are not
+   * @param signatures the prefixes to look for
+   * @param match runs if one of them matches
+   * @param other runs if none matches
    */
   static void await(
       List<byte[]> signatures,
@@ -107,7 +107,7 @@ final class Sniffer extends ByteToMessageDecoder {
     return true;
   }
 
-  /** Removing this decoder hands over what it has read to what is in the pipeline then. */
+  /** Removing this decoder passes its buffered bytes to the handlers that {@code next} adds. */
   private void goOn(ChannelHandlerContext context, Runnable next) {
     loop.timers().cancel(timer);
     next.run();

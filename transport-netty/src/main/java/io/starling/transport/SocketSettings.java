@@ -4,9 +4,9 @@ import io.starling.settings.Key;
 import io.starling.settings.Schema;
 
 /**
- * How the sockets are driven.
+ * Settings for socket I/O.
  *
- * @param loops event loops, zero for all processors but one
+ * @param loops the number of event loops; zero for all processors but one
  */
 public record SocketSettings(
     @Key(
@@ -23,10 +23,9 @@ public record SocketSettings(
         IoBackend io,
     @Key(fallback = "pooled", doc = "Netty's buffer allocator.") Allocator allocator) {
 
-  /** The defaults. */
   public static final SocketSettings DEFAULT = Schema.defaults(SocketSettings.class);
 
-  /** An allocator of buffers. */
+  /** A buffer allocator. */
   public enum Allocator {
     /** Netty's pooled allocator. */
     POOLED,

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 final class UnfinishedHandshakes implements ChannelFutureListener {
 
-  /** Handshakes that make no room for this long have stalled, and must not keep others out. */
+  /** If no slot frees up for this long, the handshakes have stalled and must not block others. */
   static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
   private final Set<Channel> channels = ConcurrentHashMap.newKeySet();

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The file of a Unix socket: the kernel makes it, and nobody else removes it. */
+/** The file of a Unix socket. The kernel creates it, but leaves its removal to the process. */
 public final class UnixSocketFile {
 
   private static final Logger log = LoggerFactory.getLogger(UnixSocketFile.class);
@@ -23,9 +23,9 @@ public final class UnixSocketFile {
   private final Set<PosixFilePermission> mode;
 
   /**
-   * Names a file, which need not be there.
+   * Refers to a file, which need not exist.
    *
-   * @param mode who may connect: those who may write
+   * @param mode the file's permissions; connecting needs write permission
    */
   public UnixSocketFile(Path path, Set<PosixFilePermission> mode) {
     this.path = path;
@@ -33,9 +33,9 @@ public final class UnixSocketFile {
   }
 
   /**
-   * Removes what a process that died has left.
+   * Removes the socket file that a dead process has left.
    *
-   * @throws IOException when somebody listens there, or when the file is not a socket
+   * @throws IOException if another process listens on it, or the file is not a socket
    */
   public void removeStale() throws IOException {
     if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -60,7 +60,7 @@ public final class UnixSocketFile {
     }
   }
 
-  /** Called when the socket is bound: sets who may connect. */
+  /** Sets the file's permissions, after the socket is bound. */
   public void opened() throws IOException {
     try {
       Files.setPosixFilePermissions(path, mode);
@@ -71,7 +71,6 @@ public final class UnixSocketFile {
     }
   }
 
-  /** Removes the file. */
   public void remove() {
     try {
       Files.deleteIfExists(path);

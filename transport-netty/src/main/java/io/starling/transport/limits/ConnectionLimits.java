@@ -4,12 +4,12 @@ import io.starling.settings.Key;
 import io.starling.settings.Schema;
 
 /**
- * How many connections and HTTP transports are taken.
+ * Limits on the number of connections and HTTP transports.
  *
  * @param perAddress zero for no limit
  * @param httpTransportsPerAddress zero for no limit
- * @param total of the node's listeners; zero for as many as the process may open
- * @param acceptRate in a second, zero for no limit; those that come faster wait
+ * @param total across all listeners; zero for as many as the process may open
+ * @param acceptRate per second, or zero for no limit; connections above the rate wait
  */
 public record ConnectionLimits(
     @Key(
@@ -43,28 +43,23 @@ public record ConnectionLimits(
             doc = "Connections accepted per second.")
         int acceptRate) {
 
-  /** The defaults. */
   public static final ConnectionLimits DEFAULT = Schema.defaults(ConnectionLimits.class);
 
-  /** No limits but that of the process. */
+  /** No limits except the process's open file limit. */
   public static final ConnectionLimits NONE = new ConnectionLimits(0, 0, 0, 0);
 
-  /** Returns the same limits with another number of connections from one address. */
   public ConnectionLimits withPerAddress(int other) {
     return new ConnectionLimits(other, httpTransportsPerAddress, total, acceptRate);
   }
 
-  /** Returns the same limits with another number of HTTP transports from one address. */
   public ConnectionLimits withHttpTransportsPerAddress(int other) {
     return new ConnectionLimits(perAddress, other, total, acceptRate);
   }
 
-  /** Returns the same limits with another number of all connections. */
   public ConnectionLimits withTotal(int other) {
     return new ConnectionLimits(perAddress, httpTransportsPerAddress, other, acceptRate);
   }
 
-  /** Returns the same limits with another rate. */
   public ConnectionLimits withAcceptRate(int other) {
     return new ConnectionLimits(perAddress, httpTransportsPerAddress, total, other);
   }

@@ -5,9 +5,9 @@ import io.starling.settings.Key;
 import io.starling.settings.Schema;
 
 /**
- * How large a message of a client may be.
+ * Limits on the size of a client's message.
  *
- * @param messageSize before compression
+ * @param messageSize the uncompressed size
  * @param nesting levels of lists and dictionaries
  */
 public record MessageLimits(
@@ -24,10 +24,8 @@ public record MessageLimits(
             doc = "Maximum nesting depth of lists and dictionaries in a message.")
         int nesting) {
 
-  /** The defaults. */
   public static final MessageLimits DEFAULT = Schema.defaults(MessageLimits.class);
 
-  /** Returns the same limits with another size, in octets. */
   public MessageLimits withSize(int octets) {
     return new MessageLimits(new ByteSize(octets), nesting);
   }

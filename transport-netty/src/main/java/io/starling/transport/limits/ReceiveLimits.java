@@ -5,14 +5,14 @@ import io.starling.settings.Schema;
 import java.time.Duration;
 
 /**
- * What clients may have sent of messages that are not whole.
+ * Limits on partly received messages.
  *
- * @param helloSize the longest message of a client that has not logged in, in octets; {@code
- *     messageSize} where that is less
- * @param unfinishedSize the memory for all messages that are not whole, in octets; zero for a
- *     quarter of the heap. Above it clients that have not logged in are refused, and others are
- *     read from one at a time; above twice as much they are refused, too
- * @param unfinishedTimeout how long a message that has begun may not go on
+ * @param helloSize the maximum message size before login, in bytes; {@code messageSize} applies if
+ *     it is smaller
+ * @param unfinishedSize the bytes for all partly received messages; zero for a quarter of the heap.
+ *     Above it, clients without a login are refused, and the others are read one at a time. Above
+ *     200%, those are refused too
+ * @param unfinishedTimeout how long a partly received message can stall
  */
 public record ReceiveLimits(
     @Key(
@@ -37,10 +37,8 @@ public record ReceiveLimits(
             doc = "How long a partly received message can stall.")
         Duration unfinishedTimeout) {
 
-  /** The defaults. */
   public static final ReceiveLimits DEFAULT = Schema.defaults(ReceiveLimits.class);
 
-  /** Checks the bounds. */
   public ReceiveLimits {
     if (helloSize < 1 || unfinishedSize < 0 || !unfinishedTimeout.isPositive()) {
       throw new IllegalArgumentException(
@@ -49,7 +47,7 @@ public record ReceiveLimits(
     }
   }
 
-  /** Returns the memory for all messages that are not whole, in octets. */
+  /** Returns the effective {@code unfinishedSize}, in bytes. */
   public long unfinishedMax() {
     return unfinishedSize == 0 ? Runtime.getRuntime().maxMemory() / 4 : unfinishedSize;
   }

@@ -4,9 +4,9 @@ import io.starling.settings.Key;
 import io.starling.settings.Schema;
 
 /**
- * What may be queued for clients that do not keep up.
+ * Limits the output queued for all slow clients.
  *
- * @param outboundSize octets, zero for a quarter of the heap
+ * @param outboundSize in bytes; zero for a quarter of the heap
  */
 public record SendLimits(
     @Key(
@@ -20,10 +20,9 @@ public record SendLimits(
                     + " the largest queues are disconnected.")
         long outboundSize) {
 
-  /** The defaults. */
   public static final SendLimits DEFAULT = Schema.defaults(SendLimits.class);
 
-  /** Returns the memory for what is queued, in octets. */
+  /** Returns the effective {@code outboundSize}, in bytes. */
   public long outboundMax() {
     return outboundSize == 0 ? Runtime.getRuntime().maxMemory() / 4 : outboundSize;
   }

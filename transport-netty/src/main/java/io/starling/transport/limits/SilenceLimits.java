@@ -35,15 +35,12 @@ public record SilenceLimits(
             doc = "Number of unanswered pings after which the connection is closed.")
         int pingMissed) {
 
-  /** The defaults. */
   public static final SilenceLimits DEFAULT = Schema.defaults(SilenceLimits.class);
 
-  /** Returns the same limits with another time for handshakes. */
   public SilenceLimits withHandshakeTimeout(Duration other) {
     return new SilenceLimits(other, pingInterval, pingMissed);
   }
 
-  /** Returns the same limits with another silence before pings. */
   public SilenceLimits withPingInterval(Duration other) {
     return new SilenceLimits(handshakeTimeout, other, pingMissed);
   }

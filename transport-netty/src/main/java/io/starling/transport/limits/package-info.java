@@ -1,4 +1,4 @@
-/** What clients may cost, as it is set. */
+/** The configured limits on the resources that clients can use. */
 @NullMarked
 package io.starling.transport.limits;
 

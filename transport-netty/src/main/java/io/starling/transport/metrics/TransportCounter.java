@@ -6,11 +6,11 @@ import io.netty.channel.unix.Errors.NativeIoException;
 public enum TransportCounter {
   /** Connections accepted. */
   CONNECTIONS_ACCEPTED,
-  /** Connections gone. */
+  /** Connections closed. */
   CONNECTIONS_CLOSED,
-  /** Connections refused because there are too many in all. */
+  /** Connections refused at the total limit. */
   CONNECTIONS_REFUSED_TOTAL,
-  /** Connections refused because there are too many from one address. */
+  /** Connections refused at the per-address limit. */
   CONNECTIONS_REFUSED_ADDRESS,
   /** Connections without a session or a request that were closed to free their memory. */
   CONNECTIONS_EVICTED_UNUSED,
@@ -18,21 +18,21 @@ public enum TransportCounter {
   CONNECTIONS_EVICTED_IN_USE,
   /** Times that accepting paused because connections came faster than the accept rate. */
   ACCEPTS_PAUSED,
-  /** Octets read from clients, before decryption is undone: as frames have them. */
+  /** Bytes of frames read from clients, without TLS overhead. */
   BYTES_IN,
-  /** Octets handed to the network, as frames have them. */
+  /** Bytes of frames written to clients, without TLS overhead. */
   BYTES_OUT,
   /** WAMP messages received. */
   FRAMES_IN,
   /** WAMP messages sent. */
   FRAMES_OUT,
-  /** Writes to the network, each of all that one batch made for one connection. */
+  /** Socket writes. Each carries one batch's output for one connection. */
   FLUSHES,
-  /** Inflaters made for WebSocket clients that carry their window from message to message. */
+  /** Inflaters created for WebSocket clients that use context takeover. */
   INFLATERS_OPENED,
-  /** Inflaters of such clients that ended with their connections. */
+  /** Inflaters released when their connections closed. */
   INFLATERS_CLOSED,
-  /** Offers of compression that were declined for lack of memory. */
+  /** Compression offers declined for lack of memory. */
   INFLATERS_REFUSED,
   /** Rawsocket handshakes refused. */
   HANDSHAKES_REFUSED_RAWSOCKET,
@@ -54,15 +54,15 @@ public enum TransportCounter {
   UNFINISHED_REFUSED,
   /** Times that a client waited for room for the rest of its message. */
   UNFINISHED_DELAYED,
-  /** Connections closed because a message that had begun did not go on. */
+  /** Connections closed because a partly received message stalled. */
   UNFINISHED_STALLED,
-  /** Connections closed because pings stayed unanswered, or the kernel has given the peer up. */
+  /** Connections closed after unanswered pings or a TCP timeout. */
   DEAD_PEERS,
-  /** Connections closed because a client kept asking and did not read. */
+  /** Connections closed because a client kept sending requests without reading the replies. */
   UNREAD_REPLIES,
   /** Connections that ended before the node had handled all input that it had read. */
   HELD_INPUT_DISCARDED,
-  /** Connections cut because the client did not take part in closing them. */
+  /** Connections closed by force because the client did not complete the closing handshake. */
   CLOSES_FORCED,
   /** Connections that ended with an I/O error. */
   IO_ERRORS,
@@ -72,27 +72,27 @@ public enum TransportCounter {
   HTTP_TRANSPORTS_OPENED,
   /** HTTP transports that have ended. */
   HTTP_TRANSPORTS_CLOSED,
-  /** HTTP transports that ended because the client did not ask for messages any more. */
+  /** HTTP transports that expired because the client stopped fetching messages. */
   HTTP_TRANSPORTS_EXPIRED,
   /** HTTP transports refused because there are too many from one address. */
   HTTP_TRANSPORTS_REFUSED_ADDRESS,
-  /** Requests of HTTP transports refused: unknown ones, foreign origins, events that are gone. */
+  /** HTTP transport requests refused: unknown transport, foreign origin or expired events. */
   HTTP_TRANSPORT_REQUESTS_REFUSED,
-  /** Requests refused, or not taken for their user's, because a foreign web page made them. */
+  /** Requests from a foreign web page that were refused, or whose login was ignored. */
   HTTP_PAGES_REFUSED,
-  /** Connections that speak HTTP/2. */
+  /** HTTP/2 connections. */
   HTTP2_CONNECTIONS,
-  /** WebSockets opened on streams of HTTP/2. */
+  /** WebSockets opened on HTTP/2 streams. */
   HTTP2_WEBSOCKETS_OPENED,
-  /** Streams of HTTP/2 gone that were, or should have been, WebSockets. */
+  /** Closed HTTP/2 streams that had requested a WebSocket, successfully or not. */
   HTTP2_WEBSOCKETS_CLOSED,
   /** HTTP requests served. */
   HTTP_REQUESTS;
 
-  /** {@code ETIMEDOUT}: the kernel has given a peer up. The text depends on the locale. */
+  /** {@code ETIMEDOUT}. The error's text depends on the locale, so the number is compared. */
   private static final int TIMED_OUT = -110;
 
-  /** Returns the one that counts a connection that has ended with an error. */
+  /** Returns the counter for a connection that ended with this error. */
   public static TransportCounter of(Throwable error) {
     return error instanceof NativeIoException known && known.expectedErr() == TIMED_OUT
         ? DEAD_PEERS

@@ -3,10 +3,7 @@ package io.starling.transport.metrics;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/**
- * The counters of one loop: plain numbers that only the loop writes and anybody may read, a little
- * late.
- */
+/** One loop's counters. Only the loop writes them. Other threads can read slightly stale values. */
 @SuppressWarnings("EnumOrdinal") // A counter is one addition to a plain array.
 public final class TransportCounters {
 

@@ -1,9 +1,9 @@
 /**
- * What the transport counts, in plain fields per loop that others read.
+ * The transport's per-loop counters.
  *
  * <p>Start here: {@link io.starling.transport.metrics.TransportCounters}.
  *
- * <p>Threads: written by one loop, read by anybody.
+ * <p>Threads: written by one loop, read by any thread.
  */
 @NullMarked
 package io.starling.transport.metrics;

@@ -33,9 +33,7 @@ public final class ClientTrust {
   private final List<X509Certificate> authorities;
   private final List<RevocationList> lists;
 
-  /**
-   * A client need not present an authority that the listener trusts, so its chain is not enough.
-   */
+  /** Needed because a client's chain can omit an authority that the listener trusts. */
   private final Set<X500Principal> revokedAuthorities = new HashSet<>();
 
   private ClientTrust(List<X509Certificate> authorities, List<RevocationList> lists) {
@@ -88,7 +86,7 @@ public final class ClientTrust {
         .toList();
   }
 
-  /** Returns a copy that applies some more lists. */
+  /** Returns a copy with additional lists. */
   ClientTrust with(List<RevocationList> more) {
     return new ClientTrust(authorities, Stream.concat(lists.stream(), more.stream()).toList());
   }
@@ -117,13 +115,12 @@ public final class ClientTrust {
     return lists.stream().filter(it -> it.isOverdue(now)).map(RevocationList::issuer).toList();
   }
 
-  /** Returns the trusted authorities. */
   public List<X509Certificate> authorities() {
     return authorities;
   }
 
   /**
-   * Returns the check of a handshake.
+   * Returns the trust manager for handshakes.
    *
    * @param resumptionRefused runs on an event loop when a session has outlived its certificate
    */

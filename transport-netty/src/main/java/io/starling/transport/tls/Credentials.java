@@ -13,10 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * With what one shows who one is over TLS.
+ * A TLS certificate chain and its private key.
  *
- * @param chain the certificate, followed by those that lead to its authority
- * @param key the private key of the first
+ * @param chain the leaf certificate, followed by its issuers
+ * @param key the leaf certificate's private key
  */
 public record Credentials(List<X509Certificate> chain, PrivateKey key) {
 
@@ -25,10 +25,10 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
   }
 
   /**
-   * Reads them from files in PEM format.
+   * Reads the chain and the key from PEM files.
    *
-   * @param password of the key; null when it is not encrypted
-   * @throws IOException when they cannot be read or do not fit together, with what helps
+   * @param password the key's password, or null if it is not encrypted
+   * @throws IOException if they cannot be read or do not match; the message suggests a fix
    */
   public static Credentials read(Path certificate, Path key, @Nullable String password)
       throws IOException {
@@ -92,9 +92,9 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
   }
 
   /**
-   * Reads certificates of authorities.
+   * Reads CA certificates from a PEM file.
    *
-   * @throws IOException when there is none, with what helps
+   * @throws IOException if the file has none; the message suggests a fix
    */
   public static List<X509Certificate> authorities(Path file) throws IOException {
     return PemFile.read(file).certificates();
@@ -109,7 +109,7 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
     return PemFile.of(Path.of("CERTIFICATE"), pem).certificates();
   }
 
-  /** Returns a key store that trusts some authorities. */
+  /** Returns a key store that trusts the given authorities. */
   public static KeyStore trustStore(List<X509Certificate> authorities)
       throws GeneralSecurityException, IOException {
     KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());

@@ -14,8 +14,8 @@ import org.bouncycastle.util.io.pem.PemObjectGenerator;
 import org.bouncycastle.util.io.pem.PemWriter;
 
 /**
- * A self-signed certificate for this host, kept in a directory so that a developer has to accept it
- * once. It is made anew when it is about to expire.
+ * A self-signed certificate for this host. It is stored, so that a developer has to accept it only
+ * once, and is regenerated shortly before it expires.
  *
  * @param certificate a PEM file
  * @param key a PEM file that only its owner can read
@@ -25,7 +25,7 @@ record DevelopmentCertificate(Path certificate, Path key) {
   private static final Duration VALID = Duration.ofDays(365);
   private static final Duration RENEWED_BEFORE = Duration.ofDays(14);
 
-  /** Returns the certificate of a directory, which is made when it is not there. */
+  /** Loads the certificate from a directory, and generates it first if necessary. */
   static Credentials in(Path directory) throws IOException {
     DevelopmentCertificate files =
         new DevelopmentCertificate(
@@ -41,7 +41,7 @@ record DevelopmentCertificate(Path certificate, Path key) {
     return Credentials.read(certificate, key, null);
   }
 
-  /** Not after a power cut that has left half of it. */
+  /** False if the files expire soon, are missing, or are incomplete after a power failure. */
   private boolean isUsable() {
     try {
       X509Certificate present = read().chain().getFirst();

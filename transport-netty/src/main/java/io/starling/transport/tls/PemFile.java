@@ -74,7 +74,7 @@ final class PemFile {
     return new PemFile(path, bytes);
   }
 
-  /** Wraps PEM that is not in a file. Errors call it by a name. */
+  /** Wraps a PEM string. Errors use {@code name} as its file name. */
   static PemFile of(Path name, String text) {
     return new PemFile(name, text.getBytes(StandardCharsets.ISO_8859_1));
   }

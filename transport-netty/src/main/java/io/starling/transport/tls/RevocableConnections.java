@@ -39,7 +39,7 @@ final class RevocableConnections {
     }
   }
 
-  /** Applies other revocation lists. */
+  /** Checks all connections against new revocation lists. */
   void check(ClientTrust next) {
     trust = next;
     chains.forEach(this::closeIfRevoked);

@@ -26,8 +26,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * A certificate that nobody vouches for: it encrypts, and who the other end is has to be shown in
- * another way.
+ * A self-signed certificate. It provides encryption, but peers must authenticate in another way.
  *
  * @param certificate the certificate, for a key on the curve P-256
  * @param key its private key
@@ -37,11 +36,11 @@ public record SelfSigned(X509Certificate certificate, PrivateKey key) {
   private static final int SERIAL_BITS = 64;
 
   /**
-   * Makes a new key and its certificate, which takes some milliseconds.
+   * Generates a key and its certificate, which takes a few milliseconds.
    *
    * @param subject a distinguished name
-   * @param valid how long it is valid
-   * @param hosts names and addresses that it is for; may be empty
+   * @param valid the validity period
+   * @param hosts the subject alternative names and addresses; may be empty
    */
   public static SelfSigned make(String subject, Duration valid, List<String> hosts)
       throws IOException {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The certificates that a listener uses now.
  *
- * @param authorities those that issue clients' certificates
- * @param problem why the listener does not use the present content of its files; null if it does
+ * @param authorities the CAs for client certificates
+ * @param problem why the listener does not use the current content of its files; null if it does
  */
 public record ServedTls(
     X509Certificate certificate, List<X509Certificate> authorities, @Nullable String problem) {}

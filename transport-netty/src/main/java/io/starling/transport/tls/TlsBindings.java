@@ -8,10 +8,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What ties logins to a TLS connection: {@code tls-exporter} with TLS 1.3 of Java's own engine,
- * {@code tls-server-end-point} with any.
+ * A TLS connection's channel bindings. {@code tls-exporter} needs TLS 1.3 and the JDK's engine.
+ * {@code tls-server-end-point} always works.
  *
- * @param engine of a connection whose handshake is done
+ * @param engine must have completed its handshake
  * @param checksRevocation whether the connection's listener has a revocation list
  */
 public record TlsBindings(SSLEngine engine, boolean checksRevocation) implements ChannelBindings {

@@ -32,10 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificates of one listener. New connections use the newest ones that could be read; those
- * that are open keep what they began with, unless a revocation list names their client.
+ * The certificates of one listener. New connections use the newest readable ones. Open connections
+ * are not affected by a reload, unless it revokes their client's certificate.
  *
- * <p>Threads: safe for all. Making and reloading read files and block.
+ * <p>Threads: safe for all. The constructor and reloads block on file I/O.
  */
 public final class TlsContext {
 
@@ -59,7 +59,7 @@ public final class TlsContext {
   private final @Nullable RevocableConnections revocable;
   private volatile SslContext current;
 
-  /** What listeners show now. */
+  /** The current server certificate and key. */
   private volatile Credentials own;
 
   private volatile @Nullable ClientTrust clients;
@@ -71,9 +71,8 @@ public final class TlsContext {
   /**
    * Reads the certificates.
    *
-   * @param protocols what is agreed upon with clients that ask (ALPN), the preferred first; may be
-   *     empty
-   * @throws IOException when they cannot be read or do not fit together
+   * @param protocols the ALPN protocols, in order of preference; may be empty
+   * @throws IOException if the files cannot be read or do not match
    */
   public TlsContext(TlsSettings settings, Duration handshakeTimeout, List<String> protocols)
       throws IOException {
@@ -94,7 +93,7 @@ public final class TlsContext {
     warnIfOverdue();
   }
 
-  /** Returns the certificate that new connections are shown. */
+  /** Returns the server certificate for new connections. */
   public X509Certificate certificate() {
     return own.chain().getFirst();
   }
@@ -154,16 +153,15 @@ public final class TlsContext {
     }
   }
 
-  /** Returns what ties a login to a connection whose handshake is complete. */
+  /** Returns the channel bindings of a connection whose handshake is complete. */
   public TlsBindings bindingsOf(SslHandler handler) {
     return new TlsBindings(handler.engine(), revocable != null);
   }
 
   /**
-   * Reads the certificates again, if their files have changed. When that fails the old ones stay in
-   * use.
+   * Reloads the certificates if their files have changed. On failure, the old ones stay in use.
    *
-   * @throws IOException when they cannot be read or do not fit together
+   * @throws IOException if the files cannot be read or do not match
    */
   public synchronized void reload() throws IOException {
     if (settings.identity() instanceof TlsSettings.Development) {
@@ -227,7 +225,9 @@ public final class TlsContext {
     return files;
   }
 
-  /** A broken certificate does not hold back a revocation, nor a broken list a renewal. */
+  /**
+   * A broken certificate does not block a revocation, and a broken list does not block a renewal.
+   */
   private void read() throws IOException {
     try {
       readClientTrust();
@@ -240,7 +240,7 @@ public final class TlsContext {
     }
   }
 
-  /** An outdated list undoes no revocation, and holds back no other authority's list. */
+  /** An outdated list undoes no revocation, and does not block other authorities' lists. */
   private void readClientTrust() throws IOException {
     ClientTrust next = clientTrust();
     if (next == null || clients == null) {

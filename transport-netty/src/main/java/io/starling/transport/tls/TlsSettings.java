@@ -8,15 +8,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a listener encrypts: with forward secrecy and authenticated ciphers only.
+ * A listener's TLS settings. Only authenticated ciphers with forward secrecy are enabled.
  *
- * @param identity who the node is
- * @param clientCertificates whether clients show certificates
- * @param clientAuthorities a PEM file with the authorities that clients' certificates come from;
- *     null for those that Java trusts
- * @param versions the versions of the protocol that are spoken
- * @param reloadInterval how often the files are looked at for changes; zero for never
- * @param engine whose implementation does the work
+ * @param identity the node's certificate and key
+ * @param clientCertificates whether clients present certificates
+ * @param clientAuthorities a PEM file with the CAs for client certificates; null for Java's trust
+ *     store
+ * @param versions the enabled TLS versions
+ * @param reloadInterval how often the files are checked for changes; zero for never
+ * @param engine the TLS implementation
  * @param revocationList a file with the revocation lists of the client authorities; null for none
  */
 public record TlsSettings(
@@ -61,9 +61,9 @@ public record TlsSettings(
   public sealed interface Identity permits Files, Development {}
 
   /**
-   * Files in PEM format. They are read again when they change.
+   * PEM files, which are reloaded when they change.
    *
-   * @param certificate the certificate, followed by those that lead to its authority
+   * @param certificate the leaf certificate, followed by its issuers
    * @param key the private key in PKCS #8
    * @param password the key's password, or null
    */
@@ -77,23 +77,23 @@ public record TlsSettings(
   }
 
   /**
-   * A certificate that the node signs itself, for development.
+   * A self-signed certificate, for development.
    *
-   * @param directory where it is kept from one start to the next
+   * @param directory where it is stored between starts
    */
   public record Development(Path directory) implements Identity {}
 
-  /** Whether clients show certificates. */
+  /** Whether clients present certificates. */
   public enum ClientCertificates {
-    /** They are not asked for one. */
+    /** No certificate is requested. */
     NONE,
-    /** They may show one, which then must be valid. */
+    /** A certificate is optional, but must be valid if presented. */
     OPTIONAL,
-    /** They must show a valid one. */
+    /** A valid certificate is required. */
     REQUIRED
   }
 
-  /** A version of the protocol; older ones are broken. */
+  /** A TLS version. Older versions are insecure. */
   public enum Version {
     /** TLS 1.2. */
     TLS_1_2("TLSv1.2"),
@@ -106,7 +106,7 @@ public record TlsSettings(
       this.protocol = protocol;
     }
 
-    /** Returns its name for people and implementations: {@code TLSv1.3}. */
+    /** Returns the standard name, such as {@code TLSv1.3}. */
     @Override
     public String toString() {
       return protocol;
@@ -126,7 +126,7 @@ public record TlsSettings(
     return of(certificate, key, null);
   }
 
-  /** Returns the same for a key with a password, or null. */
+  /** Returns settings for certificate files whose key may have a password. */
   public static TlsSettings of(Path certificate, Path key, @Nullable String password) {
     return of(new Files(certificate, key, password));
   }
@@ -141,19 +141,18 @@ public record TlsSettings(
         identity, ClientCertificates.NONE, null, ALL_VERSIONS, RELOAD_DEFAULT, Engine.JDK);
   }
 
-  /** Returns the same settings that want certificates of clients. */
+  /** Returns a copy with other client certificate settings. */
   public TlsSettings withClients(ClientCertificates wanted, @Nullable Path authorities) {
     return new TlsSettings(
         identity, wanted, authorities, versions, reloadInterval, engine, revocationList);
   }
 
-  /** Returns the same settings with a file of revocation lists, or with none for null. */
+  /** Returns a copy with a file of revocation lists, or without one for null. */
   public TlsSettings withRevocationList(@Nullable Path file) {
     return new TlsSettings(
         identity, clientCertificates, clientAuthorities, versions, reloadInterval, engine, file);
   }
 
-  /** Returns the same settings that speak only some versions. */
   public TlsSettings withVersions(Set<Version> some) {
     return new TlsSettings(
         identity,
@@ -165,7 +164,6 @@ public record TlsSettings(
         revocationList);
   }
 
-  /** Returns the same settings that look for changed files at another interval. */
   public TlsSettings withReloadInterval(Duration interval) {
     return new TlsSettings(
         identity,
@@ -177,7 +175,6 @@ public record TlsSettings(
         revocationList);
   }
 
-  /** Returns the same settings with another implementation. */
   public TlsSettings withEngine(Engine other) {
     return new TlsSettings(
         identity,
