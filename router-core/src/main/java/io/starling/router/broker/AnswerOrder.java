@@ -8,7 +8,7 @@ import java.util.Queue;
 
 /**
  * Keeps each session's acknowledgements in order while one of them {@linkplain
- * Confirmation#awaitInOrder waits briefly}. One that waits for anything else can be overtaken.
+ * Confirmation#awaitInOrder waits briefly}. Any other wait can be overtaken.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -16,7 +16,7 @@ final class AnswerOrder {
 
   private final Map<Peer, Queue<Confirmation>> queues = new HashMap<>();
 
-  /** Queues an answer that has to wait for its turn, and returns whether it has to. */
+  /** Queues an acknowledgement if it must wait for its turn. Returns whether it was queued. */
   boolean holds(Peer publisher, Confirmation answer) {
     if (!answer.holdsLaterOnes() && (queues.isEmpty() || !queues.containsKey(publisher))) {
       return false;
@@ -24,7 +24,7 @@ final class AnswerOrder {
     return queues.computeIfAbsent(publisher, _ -> new ArrayDeque<>()).add(answer);
   }
 
-  /** Releases the answers whose turn has come. */
+  /** Releases the acknowledgements that are no longer blocked. */
   void advance(Peer publisher) {
     Queue<Confirmation> queue = queues.get(publisher);
     while (queue != null && !queue.isEmpty() && !queue.element().holdsLaterOnes()) {

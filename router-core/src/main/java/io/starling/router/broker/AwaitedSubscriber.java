@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A slow subscriber that other systems wait for, until its queue has shrunk. When that takes too
- * long, nobody waits for it any more until it has caught up: one client does not stop a whole feed.
+ * Applies backpressure to ingress batches until a slow subscriber's queue has shrunk. After a
+ * timeout, batches stop waiting until the subscriber catches up, so one client cannot stall a feed.
  *
  * <p>MQTT publishers wait only while the queue shrinks, so a subscriber that has stopped reading
  * delays them for less than a second.
@@ -39,7 +39,7 @@ final class AwaitedSubscriber extends Timer {
     schedule(loop.now());
   }
 
-  /** Holds up a batch; false when the subscriber has had its time. */
+  /** Makes a batch wait for the subscriber. Returns false after a timeout. */
   boolean holdUp(IngressBatch ingressBatch, boolean isOfClient) {
     if (isGivenUp || (isOfClient && isStalled)) {
       return false;
@@ -73,7 +73,7 @@ final class AwaitedSubscriber extends Timer {
     }
   }
 
-  /** The subscriber has caught up, or left. */
+  /** Releases all batches, because the subscriber has caught up or left. */
   void end() {
     loop.timers().cancel(this);
     release(systems);

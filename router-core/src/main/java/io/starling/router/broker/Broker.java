@@ -42,8 +42,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker of one realm on one loop (WAMP, "Publish and Subscribe"): subscriptions, publications
- * and the way from the ones to the others.
+ * The broker of one realm on one loop (WAMP, "Publish and Subscribe"). It manages subscriptions and
+ * routes publications to them.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -64,10 +64,10 @@ public final class Broker implements MetaEvents {
   private final MissedEvents missed;
 
   /**
-   * Makes the broker of a realm on a loop.
+   * Creates the broker of a realm on a loop.
    *
-   * @param outlet takes publications to other systems
-   * @param siblings the realm's brokers by loop, this one included once it is made
+   * @param outlet forwards publications to external systems
+   * @param siblings the realm's brokers by loop index, later including this one
    */
   public Broker(
       Loop loop,
@@ -98,9 +98,9 @@ public final class Broker implements MetaEvents {
   }
 
   /**
-   * Adds the procedures that tell of subscriptions and topics.
+   * Registers the meta procedures for subscriptions and topics.
    *
-   * @param written what administrators say of topics
+   * @param written topic descriptions by administrators
    */
   public void addTo(MetaProcedures procedures, Descriptions written) {
     publications.addTo(procedures);
@@ -138,10 +138,10 @@ public final class Broker implements MetaEvents {
   }
 
   /**
-   * Has a part of the node follow a durable topic, until {@link #leave}.
+   * Subscribes an internal reader to a durable topic, until {@link #leave}.
    *
-   * @param subscriber without a client
-   * @param otherwise is told once why it cannot, or cannot any more, and where to begin again
+   * @param subscriber has no client
+   * @param otherwise called once if reading fails or ends, with the reason and where to restart
    */
   public void follow(
       Subscriber subscriber,
@@ -153,7 +153,7 @@ public final class Broker implements MetaEvents {
     follows.follow(subscriber, match, topic, start, reader, otherwise);
   }
 
-  /** Completes a future with the position that a start means now, or with a refusal. */
+  /** Resolves a start to a position. The future fails if the lookup is refused. */
   public void findPosition(
       MatchPolicy match, Uri topic, Start start, CompletableFuture<Place> found) {
     follows.findPosition(match, topic, start, found);
@@ -165,12 +165,12 @@ public final class Broker implements MetaEvents {
     return tail == null ? OptionalLong.empty() : OptionalLong.of(tail.revision());
   }
 
-  /** Takes up that there may be other histories. */
+  /** Called when the realm's histories may have changed. */
   public void settingsChanged() {
     tails.settingsChanged();
   }
 
-  /** The realm is gone. */
+  /** Called when the realm is deleted. */
   public void close() {
     tails.close();
     outlet.close();
@@ -181,15 +181,15 @@ public final class Broker implements MetaEvents {
     subscriptions.unsubscribe(subscriber, request);
   }
 
-  /** Ends all that a session had here. */
+  /** Ends all subscriptions of a session. */
   public void leave(Subscriber subscriber) {
     subscriptions.leave(subscriber);
   }
 
   /**
-   * Returns the subscriptions of a session, the first {@value Subscriptions#TOLD_MAX}: the topic or
-   * pattern, its match policy, whether it matches a topic, and whether the grants withhold that
-   * topic from it.
+   * Describes up to {@value Subscriptions#TOLD_MAX} subscriptions of a session. Each row has the
+   * topic or pattern, its match policy, whether it matches {@code topic}, and whether the grants
+   * withhold {@code topic}.
    */
   public List<List<Object>> subscriptions(Subscriber subscriber, Uri topic) {
     return subscriptions.of(subscriber, topic);
@@ -204,9 +204,9 @@ public final class Broker implements MetaEvents {
   }
 
   /**
-   * Ends the memberships that are no longer allowed; called when rights have changed.
+   * Ends the memberships that a permission change has forbidden.
    *
-   * @return how many were looked at
+   * @return the number of memberships checked
    */
   public int revokeForbidden(Subscriber subscriber, Predicate<AccessRequest> isRevoked) {
     return subscriptions.revokeForbidden(subscriber, isRevoked);
@@ -234,10 +234,10 @@ public final class Broker implements MetaEvents {
   }
 
   /**
-   * Publishes an event that came from another system.
+   * Publishes an event from an external system.
    *
-   * @param ingressBatch that it belongs to
-   * @return why it is not published, or null
+   * @param ingressBatch the event's batch
+   * @return the error, or null if it was published
    */
   public @Nullable Uri publish(IngressEvent event, IngressBatch ingressBatch) {
     return publications.publish(event, ingressBatch);
@@ -254,9 +254,9 @@ public final class Broker implements MetaEvents {
   }
 
   /**
-   * Takes up a publication of another node, for the subscribers of this one.
+   * Delivers another node's publication to this node's subscribers.
    *
-   * @param ingressBatch that it belongs to, or null
+   * @param ingressBatch the publication's batch, or null
    */
   public void receive(NodeMessage.Published message, @Nullable IngressBatch ingressBatch) {
     publications.receive(Publication.of(message, ingressBatch));

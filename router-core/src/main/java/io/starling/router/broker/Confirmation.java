@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a publisher who wants one: PUBLISHED when all have the event that were to keep it,
- * else the first ERROR. An error that asks for a retry replaces one that does not.
+ * The pending acknowledgement of a publication. It sends PUBLISHED once every destination has
+ * confirmed the event, or else the first ERROR. A retryable error replaces a permanent one.
  *
  * <p>Threads: belongs to the publisher's loop.
  */
@@ -24,16 +24,16 @@ final class Confirmation {
   private final AnswerOrder order;
   private final Runnable beforeSuccess;
 
-  /** How many have not confirmed the event; the publication itself is one until {@link #end}. */
+  /** Outstanding confirmations. The publication itself counts as one until {@link #end}. */
   private int missing = 1;
 
-  /** How many of these hold the session's later answers too. */
+  /** How many of them also block the session's later acknowledgements. */
   private int missingInOrder;
 
   private @Nullable Failure failure;
 
   /**
-   * Makes an answer that waits for nobody yet.
+   * Creates an acknowledgement.
    *
    * @param beforeSuccess runs before PUBLISHED is sent, when the event is safe
    */
@@ -46,18 +46,18 @@ final class Confirmation {
     this.publication = publication;
   }
 
-  /** Returns what those call, from any thread, who confirm the event later. */
+  /** Returns a thread-safe callback that reports one confirmation or failure. */
   Consumer<@Nullable Failure> later() {
     Loop loop = publisher.loop();
     return late -> Loop.postFromOutside(loop, () -> confirmed(late), 0);
   }
 
-  /** Waits for some of them. */
+  /** Expects more confirmations. */
   void await(int more) {
     missing += more;
   }
 
-  /** Waits for somebody who tells others, too. */
+  /** Also waits for a future, which may be shared. */
   void await(CompletableFuture<@Nullable Failure> other) {
     if (!other.isDone() || other.join() != null) {
       await(1);
@@ -66,9 +66,9 @@ final class Confirmation {
   }
 
   /**
-   * Waits briefly, and keeps the session's later answers from overtaking this one.
+   * Expects a quick confirmation, and blocks the session's later acknowledgements until then.
    *
-   * @return what to call on the publisher's loop, after {@link #end}
+   * @return a callback to run on the publisher's loop, after {@link #end}
    */
   Consumer<@Nullable Failure> awaitInOrder() {
     await(1);
@@ -84,20 +84,19 @@ final class Confirmation {
     return missingInOrder > 0;
   }
 
-  /** Makes the answer an error. */
   void fail(Failure reason) {
     await(1);
     confirmed(reason);
   }
 
-  /** Answers, unless somebody has yet to confirm the event. */
+  /** Sends the response as soon as no confirmation is outstanding. */
   void end() {
     if (!order.holds(publisher, this)) {
       takeTurn();
     }
   }
 
-  /** No earlier answer holds this one any more. */
+  /** Called when no earlier acknowledgement blocks this one. */
   void takeTurn() {
     confirmed(null);
   }

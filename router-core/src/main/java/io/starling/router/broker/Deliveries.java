@@ -31,9 +31,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of publications to subscribers: each reads the realm's snapshot, is delivered to this
- * loop's members at once, and goes to every other interested loop by one mail and to every other
- * interested node by one message. Membership is checked where the member lives.
+ * Routes publications to subscribers, using the realm's subscription snapshot. Members on this loop
+ * get the event immediately. Every other interested loop gets one mail, and every interested node
+ * one message. Membership is checked on the member's loop.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -59,10 +59,10 @@ final class Deliveries {
   private final Matches<Subscription> matches = new Matches<>();
 
   /**
-   * Makes the way from a loop.
+   * Creates the routing for one loop.
    *
-   * @param members of this loop, by subscription
-   * @param siblings the realm's brokers by loop
+   * @param members this loop's members, by subscription id
+   * @param siblings the realm's brokers by loop index
    */
   Deliveries(Loop loop, Rules rules, Topics topics, LongMap<Members> members, Broker[] siblings) {
     this.loop = loop;
@@ -76,9 +76,9 @@ final class Deliveries {
   }
 
   /**
-   * Delivers a publication of a client of this loop, to all loops and nodes.
+   * Routes a publication from this loop to all loops and nodes.
    *
-   * @param position where it is among the retained events, 0 when it is not retained
+   * @param position its position among the retained events, or 0 if it is not retained
    */
   void route(Publication publication, long position) {
     matches.clear();
@@ -89,11 +89,11 @@ final class Deliveries {
   }
 
   /**
-   * Delivers a publication of another node, to all loops: it does not go on to other nodes.
+   * Routes another node's publication to all loops, but to no further node.
    *
    * @param position as for {@link #route}
-   * @param isSuperseded whether a newer retained event of its topic came before it: who has joined
-   *     since then has had that one
+   * @param isSuperseded whether a newer retained event of its topic arrived first. Members that
+   *     joined since then already have the newer one
    */
   void receive(Publication publication, long position, boolean isSuperseded) {
     matches.clear();
@@ -147,7 +147,7 @@ final class Deliveries {
     return loops;
   }
 
-  /** One mail for a loop, whatever the number of its subscribers. */
+  /** Posts one mail to a loop, for all of its subscribers. */
   private void post(Publication publication, long position, int receiver, boolean isRemote) {
     Broker sibling = siblings[receiver];
     long bytes = publication.payload().size();
@@ -178,7 +178,7 @@ final class Deliveries {
     return there;
   }
 
-  /** One message for a node, whatever the number of its subscribers. */
+  /** Sends one message to each node, for all of its subscribers. */
   private void sendToNodes(Publication publication, Matches<Subscription> matching) {
     List<RemoteNode> sent = List.of();
     Published message = null;
@@ -215,7 +215,7 @@ final class Deliveries {
     }
   }
 
-  /** All nodes keep a retained event, whether they have subscribers or not. */
+  /** Every node stores a retained event, even without subscribers. */
   private void sendToKeepers(Publication publication, List<RemoteNode> sent) {
     for (RemoteNode node : loop.nodes().nodes()) {
       if (!sent.contains(node)) {
@@ -242,8 +242,8 @@ final class Deliveries {
   }
 
   /**
-   * Posts a publication to all loops, this one included, and to all nodes; in the realm's write
-   * section, so that those of a realm reach every loop in one order.
+   * Posts a publication to all loops, including this one, and to all nodes. Call it in the realm's
+   * write section, so that every loop sees the same order.
    *
    * @param position as for {@link #route}
    */
@@ -352,7 +352,7 @@ final class Deliveries {
     Broadcast flagged =
         mayKeepFlag ? new Broadcast(publication.retainedEvent(group.id, group.match)) : null;
     Event kept = null;
-    // Backwards: a slow receiver that is closed leaves the group, and the last takes its place.
+    // Iterates backwards, because closing a slow receiver moves the last member into its slot.
     for (int i = group.size() - 1; i >= 0; i--) {
       Subscriber subscriber = group.get(i);
       Follower follower = mayBeFollowing ? group.follower(i) : null;
@@ -400,8 +400,8 @@ final class Deliveries {
   }
 
   /**
-   * A waiting event is charged to no account, so a large one is not paced. Neither is an event of
-   * another system, whose batch must see the subscribers' queues grow.
+   * A paced event is not charged to a memory account, so large events are not paced. Neither are
+   * ingress events, whose batch must see the subscribers' queues grow.
    */
   private static boolean isPaced(Publication publication, Members group) {
     return group.size() >= PACED_MEMBERS_MIN
@@ -418,13 +418,13 @@ final class Deliveries {
     }
   }
 
-  /** Returns the same event, to be kept for those who are still to get older ones. */
+  /** Copies the payload to the heap, so that the event can wait for a replay. */
   private static Event onHeap(Event event) {
     return new Event(
         event.subscription(), event.publication(), event.details(), event.payload().onHeap());
   }
 
-  /** Applies the policy for slow receivers; false when the event is dropped. */
+  /** Applies the slow receiver policy. Returns false if the event is dropped. */
   private boolean hasRoom(Subscriber subscriber, Publication publication, Event event) {
     if (!subscriber.isAbove(limits.outboundSoft())) {
       return true;

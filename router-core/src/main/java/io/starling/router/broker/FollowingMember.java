@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A subscriber who follows a durable topic, at the pace at which its client reads: a page is read
- * when half of the outbound queue has room.
+ * A subscriber that reads a durable topic at its client's pace. The next page is read when the
+ * outbound queue is less than half full.
  *
  * <p>Threads: belongs to the subscriber's loop.
  */
@@ -48,10 +48,10 @@ final class FollowingMember extends Follower {
   private boolean isAllowed;
 
   /**
-   * Where a subscriber begins to read.
+   * Where a subscriber starts reading.
    *
    * @param gap the events that it is known to have missed
-   * @param beforeGap a position from which a client that resumes is told of that gap
+   * @param beforeGap a position from which a resuming client is notified of that gap
    * @param isHandedOver whether the position is from a history that has ended, whose unread events
    *     must still be added to the gap
    */
@@ -76,7 +76,7 @@ final class FollowingMember extends Follower {
     this.loop = peer.loop();
   }
 
-  /** Returns a position from which the client would get everything that it has yet to get. */
+  /** Returns a position from which a resuming client misses no event or gap notice. */
   Place resumePosition() {
     return gap.isNone() ? place() : beforeGap;
   }
@@ -132,7 +132,7 @@ final class FollowingMember extends Follower {
         && peer.link().queuedBytes() < queuedBytesMax;
   }
 
-  /** Other subscriptions of the client may have filled its queue meanwhile. */
+  /** Checks for room again, because other subscriptions may have filled the queue. */
   @Override
   protected boolean begin(EventPage page) {
     if (!hasRoom()) {

@@ -37,11 +37,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Subscriptions that begin with events of the past: those of clients that say {@code x_after}, and
- * those of the node itself.
+ * Subscriptions that start with past events: client subscriptions with {@code x_after}, and the
+ * node's internal readers.
  *
- * <p>The place where one begins is found first and SUBSCRIBED is sent then, so that no event falls
- * between them.
+ * <p>SUBSCRIBED is sent only after the start position is resolved, so that no event is lost in
+ * between.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -52,7 +52,7 @@ final class Follows {
   /** Like {@code now}, for client libraries that ask for a position on every topic. */
   private static final String LATEST = "latest";
 
-  /** A follower, and its entries in the tables of its history. */
+  /** Bytes for a follower and its entries in its history's tables. */
   private static final int FOLLOWER_OVERHEAD = 640;
 
   /** A SUBSCRIBE whose position is known. */
@@ -71,7 +71,7 @@ final class Follows {
     this.tails = tails;
   }
 
-  /** Returns whether a subscriber says where to begin. */
+  /** Returns whether the options have a start position. */
   static boolean isWanted(SubscribeOptions options) {
     return !options.attributes().isEmpty() && after(options) != null;
   }
@@ -81,7 +81,7 @@ final class Follows {
     return attributes.getOrDefault(AFTER, attributes.get("_after"));
   }
 
-  /** Handles SUBSCRIBE of a client that says where to begin. */
+  /** Handles a SUBSCRIBE with a start position. */
   void subscribe(Subscriber subscriber, Subscribe request) {
     if (!subscriptions.allows(subscriber, request)) {
       return;
@@ -271,10 +271,10 @@ final class Follows {
   }
 
   /**
-   * Has a part of the node follow a durable topic.
+   * Subscribes an internal reader to a durable topic.
    *
-   * @param subscriber without a client
-   * @param otherwise is told once why it cannot, or cannot any more, and where to begin again
+   * @param subscriber has no client
+   * @param otherwise called once if reading fails or ends, with the reason and where to restart
    */
   void follow(
       Subscriber subscriber,

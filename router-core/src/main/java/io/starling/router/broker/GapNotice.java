@@ -56,7 +56,7 @@ final class GapNotice extends Timer {
     }
   }
 
-  /** Records that a group may have missed events. Those who read from a history miss none. */
+  /** Records that a group may have missed events. Members that read a history miss none. */
   static void missedSome(Members group, Reason reason, NoticeSpread spread) {
     for (int i = 0; i < group.size(); i++) {
       Membership membership = group.member(i);

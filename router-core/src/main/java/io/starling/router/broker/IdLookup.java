@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Asks the other nodes for deduplication ids. A node announces an id only with its acknowledgement,
  * so if it dies earlier, only the event's replica knows the id.
  *
- * <p>A node reports an id only if it would acknowledge a repetition itself. Without an answer, the
+ * <p>A node reports an id only if it would acknowledge a duplicate itself. Without a reply, the
  * event is stored again.
  *
  * <p>Threads: belongs to one loop.
@@ -50,7 +50,7 @@ final class IdLookup {
     meta.serve(StoredIds.class, this::answer);
   }
 
-  /** Completes on any thread, once this node knows which of the names any durable history has. */
+  /** Completes on any thread, once this node knows which of the ids are in any durable history. */
   CompletableFuture<?> lookUp(List<Name> all) {
     List<Name> names = all.stream().filter(name -> recorder.isDurable(name.topic())).toList();
     List<CompletableFuture<?>> awaited = new ArrayList<>();

@@ -11,15 +11,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events that another system has brought in together. Whoever did so is told when the subscribers
- * keep up with them, and brings more only then. So slow subscribers lose nothing.
+ * A batch of events from an external system. Its source gets a callback once the subscribers have
+ * kept up, and only then sends more, so slow subscribers lose nothing.
  *
  * <pre>
  *   routed here, delivered on other loops and nodes, read by slow subscribers -> nothing is left
  *   -> then
  * </pre>
  *
- * <p>Threads: safe for all, but for {@link #nodes} and {@link #sentTo}, which belong to the loop
+ * <p>Threads: safe for all, except {@link #nodes} and {@link #sentTo}, which belong to the loop
  * that routes.
  */
 public final class IngressBatch {
@@ -34,17 +34,17 @@ public final class IngressBatch {
   private @Nullable Outages outages;
   private Runnable then = () -> {};
 
-  /** Makes a batch whose events are still to be routed; {@link #end(Runnable)} says they are. */
+  /** Creates a batch. Call {@link #end(Runnable)} after routing its events. */
   public IngressBatch(IngressWait ingressWait) {
     this.ingressWait = ingressWait;
   }
 
-  /** Returns what other nodes are told of it. */
+  /** Returns the batch's wait settings, which are sent to other nodes. */
   public IngressWait awaited() {
     return ingressWait;
   }
 
-  /** Returns how long it waits for a slow subscriber. */
+  /** Returns how long the batch waits for a slow subscriber. */
   public Duration patience() {
     return Duration.ofMillis(ingressWait.patienceMillis());
   }
@@ -53,7 +53,7 @@ public final class IngressBatch {
     return TimeUnit.MILLISECONDS.toNanos(ingressWait.patienceMillis());
   }
 
-  /** Returns the nodes that have got events of it. */
+  /** Returns the nodes to which its events were sent. */
   public List<RemoteNode> nodes() {
     return nodes;
   }
@@ -76,12 +76,12 @@ public final class IngressBatch {
     }
   }
 
-  /** There is something more to wait for. */
+  /** Adds a pending operation. */
   public void begin() {
     left.incrementAndGet();
   }
 
-  /** There is something less to wait for. */
+  /** Completes a pending operation. */
   public void end() {
     if (left.decrementAndGet() == 0) {
       then.run();
@@ -89,9 +89,9 @@ public final class IngressBatch {
   }
 
   /**
-   * All events were routed.
+   * Signals that all events were routed.
    *
-   * @param next is called once, on the thread of a loop, when nothing is left to wait for
+   * @param next runs once, on a loop's thread, when no operation is pending
    */
   public void end(Runnable next) {
     then = next;

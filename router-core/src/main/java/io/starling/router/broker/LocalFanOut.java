@@ -33,7 +33,7 @@ public final class LocalFanOut extends Timer {
 
   private static final int SLICE_BYTES = 4 << 20;
 
-  /** What a small event counts as, because each subscriber also costs a system call. */
+  /** The minimum cost of an event, because each subscriber also costs a system call. */
   private static final int EVENT_BYTES_MIN = 2 << 10;
 
   private static final long PAUSE_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subscribers of one subscription on one loop. Adding and removing take constant time; the
- * order of members means nothing.
+ * The subscribers of one subscription on one loop, in no particular order. Adding and removing take
+ * constant time.
  *
  * <p>A member with {@code x_separate} has a group of its own, whose id only its session knows.
  * Events reach that group through the shared one.
@@ -136,14 +136,12 @@ final class Members {
     return size;
   }
 
-  /** Returns whether there are members that had retained events. */
+  /** Returns whether any member joined with a request for retained events. */
   boolean hasReplayed() {
     return replayed > 0;
   }
 
-  /**
-   * Returns whether a publication that came by mail is older than what a member had when it joined.
-   */
+  /** Returns whether a mailed publication is older than the retained events a member got. */
   boolean isPast(int index, long position) {
     return member(index) instanceof Replayed member && member.isPast(position);
   }
@@ -159,22 +157,22 @@ final class Members {
     return member(index).subscriber;
   }
 
-  /** Returns whether there are members that still get retained events. */
+  /** Returns whether any member's replay is still running. */
   boolean hasReplaying() {
     return replaying > 0;
   }
 
-  /** Returns what a member gets before any live event, or null. */
+  /** Returns a member's running replay, or null. */
   @Nullable Replay replay(int index) {
     return member(index).replay;
   }
 
-  /** Returns whether there are members that read from a history. */
+  /** Returns whether any member reads from a history. */
   boolean hasFollowing() {
     return following > 0;
   }
 
-  /** Returns how a member reads from a history; null when it gets live events. */
+  /** Returns a member's history reader, or null if it gets live events. */
   @Nullable Follower follower(int index) {
     return member(index).follower;
   }
@@ -196,7 +194,7 @@ final class Members {
     }
   }
 
-  /** A session's place among the members. */
+  /** One session's part in a subscription. */
   static class Membership {
 
     final Members members;
@@ -248,7 +246,7 @@ final class Members {
       return isFiltered && rules.decide(subscriber.peer, Action.SUBSCRIBE, topic) != Access.ALLOW;
     }
 
-    /** Returns what the member has to stay authorized for. */
+    /** Returns the request for which the member must stay authorized. */
     AccessRequest request() {
       return permit == null
           ? AccessRequest.of(Action.SUBSCRIBE, members.uri, members.match)
@@ -275,23 +273,23 @@ final class Members {
       return true;
     }
 
-    /** Returns what the member gets before any live event, or null. */
+    /** Returns the running replay, which precedes all live events, or null. */
     @Nullable Replay replay() {
       return replay;
     }
 
-    /** Says what the member gets before any live event, or null when it has got it. */
+    /** Sets the running replay, or null when it has finished. */
     void setReplay(@Nullable Replay next) {
       members.replaying += (next == null ? 0 : 1) - (replay == null ? 0 : 1);
       replay = next;
     }
 
-    /** Returns how the member reads from a history; null when it gets live events. */
+    /** Returns the history reader, or null if the member gets live events. */
     @Nullable Follower follower() {
       return follower;
     }
 
-    /** Has the member read from a history from now on, or with null get live events. */
+    /** Switches the member to a history reader, or to live events if null. */
     void follow(@Nullable Follower next) {
       Follower before = follower;
       members.following += (next == null ? 0 : 1) - (before == null ? 0 : 1);
@@ -316,14 +314,14 @@ final class Members {
   }
 
   /**
-   * The place of a session that got retained events when it joined: what was published before them
-   * and comes by mail afterwards is not for it. That is
+   * A membership that got retained events when it joined. It skips older publications that arrive
+   * by mail afterwards:
    *
    * <ul>
-   *   <li>a retained event up to the position that was replayed, whenever its mail comes;
-   *   <li>any event whose mail was posted before the member joined: up to the mail that the member
-   *       posts to its own loop, or up to a retained event behind the position, for what precedes
-   *       that one in the mailbox is not newer than what was replayed.
+   *   <li>a retained event up to the replayed position, whenever its mail arrives;
+   *   <li>any event whose mail was posted before the member joined. This ends at the mail that the
+   *       member posts to its own loop, or at a retained event after the position, because earlier
+   *       mail is no newer than the replay.
    * </ul>
    */
   static final class Replayed extends Membership implements Mail {
@@ -337,7 +335,7 @@ final class Members {
       this.keepsRetainFlag = keepsRetainFlag;
     }
 
-    /** Begins behind a position; false when it has begun already. */
+    /** Sets the replayed position. Returns false if it was already set. */
     boolean begin(long position) {
       boolean begins = upTo < 0;
       if (begins) {

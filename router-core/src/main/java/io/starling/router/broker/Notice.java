@@ -13,13 +13,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event that names a new registration or subscription, which not every subscriber may know of.
+ * A meta event about a new registration or subscription, which is hidden from some subscribers.
  *
  * <p>Threads: belongs to one loop.
  */
 record Notice(Rules rules, Kind kind, Uri topic, Uri uri, MatchPolicy match) {
 
-  /** Returns what an event of the router, of this node or another, tells; null when it is none. */
+  /** Parses a meta event from any node. Returns null for any other publication. */
   static @Nullable Notice of(Publication publication, Loop loop, Rules rules) {
     Kind kind = Kind.namedBy(publication.topic());
     if (kind == null) {

@@ -76,7 +76,7 @@ final class OutletFeed {
     return true;
   }
 
-  /** Offers a client's duplicate in place of the original, if the outlet failed to take that. */
+  /** Offers a client's duplicate instead of the original, if the outlet failed on the original. */
   void retry(Publication duplicate, Named original, @Nullable Confirmation confirmation) {
     CompletableFuture<@Nullable Failure> outcome = original.beginRetry();
     if (outcome == null) {
@@ -133,7 +133,7 @@ final class OutletFeed {
     }
   }
 
-  /** The realm was deleted. */
+  /** Called when the realm is deleted. */
   void close() {
     retries.close();
   }

@@ -6,14 +6,14 @@ import io.starling.router.loop.Timer;
 import io.starling.router.port.Counter;
 
 /**
- * A publisher that is not read from because one of its subscribers is slow: until that subscriber's
- * queue has shrunk, at most one second.
+ * Stops reading from a publisher until a slow subscriber's queue has shrunk, for at most one
+ * second.
  *
  * <pre>
  *   subscriber's loop          publisher's loop
- *   made ---------------------> begin: reading stops, the second begins
- *   resume -------------------> end: reading goes on, once
- *   forgotten <---------------- end: after a second, or when the publisher has left
+ *   new ----------------------> begin: stop reading, start the timer
+ *   resume -------------------> end: resume reading, once
+ *   removed <------------------ end: after a second, or when the publisher has left
  * </pre>
  *
  * <p>Threads: {@code subscriber} belongs to the subscriber's loop; the rest to the publisher's.
@@ -34,7 +34,7 @@ final class PausedPublisher {
   private boolean begun;
   private boolean ended;
 
-  /** Has the publisher paused; on the subscriber's loop. */
+  /** Pauses the publisher. Call it on the subscriber's loop. */
   PausedPublisher(Peer publisher, Subscriber subscriber) {
     this.publisher = publisher;
     this.subscriber = subscriber;
@@ -57,7 +57,7 @@ final class PausedPublisher {
     loop.timers().schedule(limit, loop.now() + PAUSE_NANOS_MAX);
   }
 
-  /** Resumes the publisher; on the subscriber's loop. */
+  /** Resumes the publisher. Call it on the subscriber's loop. */
   void resume() {
     subscriber.peer.loop().post(publisher.loop(), this::end, 0);
   }

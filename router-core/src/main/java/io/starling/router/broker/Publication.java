@@ -18,17 +18,17 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An accepted PUBLISH on its way to subscribers. Immutable; the payload is borrowed from who hands
- * the publication over.
+ * An accepted PUBLISH on its way to subscribers. Immutable. The payload is borrowed from the
+ * caller.
  *
  * @param id the publication id
  * @param topic the topic published to
- * @param publisher who published, null for the router itself and for sessions of other nodes
- * @param excludePublisher whether the publisher's own session is left out
+ * @param publisher null for the router itself and for sessions on other nodes
+ * @param excludePublisher whether the publisher's own session is excluded
  * @param receivers the black and white lists
- * @param told what subscribers are told beside the payload
- * @param retained how it is kept for later subscribers, or null
- * @param intake waits for slow subscribers; null but for events of other systems
+ * @param told the event details for subscribers
+ * @param retained how it is retained, or null
+ * @param intake the ingress batch that waits for slow subscribers, or null
  * @param isDurableExclusion see {@link DurableExclusions}
  * @param payload the payload
  */
@@ -62,7 +62,7 @@ record Publication(
         id, topic, publisher, excludePublisher, receivers, told, retained, intake, true, payload);
   }
 
-  /** Returns the publication with another id, or another retention. */
+  /** Returns a copy with another id and retention. */
   Publication with(long otherId, @Nullable Retained how) {
     return new Publication(
         otherId,
@@ -78,9 +78,9 @@ record Publication(
   }
 
   /**
-   * Returns a publication of another node; its publisher has no subscription here.
+   * Converts another node's publication. Its publisher has no subscription here.
    *
-   * @param intake that it belongs to, or null
+   * @param intake its ingress batch, or null
    */
   static Publication of(NodeMessage.Published message, @Nullable IngressBatch intake) {
     return new Publication(
@@ -96,7 +96,7 @@ record Publication(
         message.payload());
   }
 
-  /** Returns the same for other nodes. */
+  /** Converts it to a message for other nodes. */
   NodeMessage.Published toNodes(Uri realm) {
     return new NodeMessage.Published(
         realm,
@@ -110,7 +110,7 @@ record Publication(
         payload);
   }
 
-  /** Returns the event for a subscription: the same for all its subscribers. */
+  /** Returns the event that all subscribers of a subscription share. */
   Event event(long subscription, MatchPolicy match) {
     return new Event(subscription, id, details(match, false), payload);
   }
@@ -120,7 +120,7 @@ record Publication(
     return new Event(subscription, id, details(match, true), payload);
   }
 
-  /** Pattern subscriptions are told the topic; exact ones know it. */
+  /** Only pattern subscriptions get the topic in the details. */
   private EventDetails details(MatchPolicy match, boolean isRetained) {
     return EventDetails.of(
         match == MatchPolicy.EXACT ? null : topic,
@@ -132,8 +132,8 @@ record Publication(
   }
 
   /**
-   * Returns whether a later reader could be a receiver. Events for eligible sessions have no such
-   * reader, and neither have the router's own.
+   * Returns whether a future reader could receive it. False for events with a list of eligible
+   * sessions, and for the router's own.
    */
   boolean isForLater() {
     return receivers.eligible() == null && !ReservedUris.contain(topic);
@@ -144,7 +144,7 @@ record Publication(
     return isForLater() && (isDurableExclusion || !receivers.namesSessions());
   }
 
-  /** Returns the same to be remembered. */
+  /** Returns a heap copy for storage. */
   KeptEvent kept() {
     long notTo = excludedPublisher();
     return new KeptEvent(
@@ -162,7 +162,7 @@ record Publication(
         .retainedAs(retained);
   }
 
-  /** Returns who has published it, as far as this node knows. */
+  /** Returns the publisher, as far as this node knows it. */
   Party from() {
     if (publisher != null) {
       return publisher.party();
@@ -170,12 +170,12 @@ record Publication(
     return ReservedUris.contain(topic) ? Party.ROUTER : Party.UNKNOWN;
   }
 
-  /** Describes what has become of its event, for traces and the list of losses. */
+  /** Describes the event's outcome, for traces and the list of losses. */
   Passage passage(Uri realm, Party to, Fate fate) {
     return new Passage(realm, topic(), event(0, MatchPolicy.EXACT), from(), to, fate);
   }
 
-  /** Returns why it is not for a subscriber. */
+  /** Returns why a subscriber does not receive it. */
   Fate reason(Peer subscriber) {
     if (excludePublisher && subscriber.equals(publisher)) {
       return Fate.PUBLISHER_EXCLUDED;

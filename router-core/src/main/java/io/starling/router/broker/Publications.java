@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PUBLISH of one realm on one loop, and the events of the router's own.
+ * Handles PUBLISH and the router's own events, for one realm on one loop.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -68,7 +68,6 @@ final class Publications implements MetaEvents {
   private final RetainedWrites writes;
   private final AnswerOrder answers = new AnswerOrder();
 
-  /** Makes the publications of a realm on a loop. */
   Publications(
       Loop loop,
       Rules rules,
@@ -93,14 +92,14 @@ final class Publications implements MetaEvents {
     this.writes = new RetainedWrites(loop, topics.clusterName(), retained, histories);
   }
 
-  /** Adds what other nodes tell of publications. */
+  /** Registers the handlers for other nodes' requests. */
   void addTo(MetaProcedures procedures) {
     repetitions.addTo(procedures);
     lookup.addTo(procedures);
     writes.addTo(procedures);
   }
 
-  /** A stored write is left out, because its event does not prove that its value was stored. */
+  /** Skips stored writes, because their event does not prove that the value was stored. */
   CompletableFuture<?> lookUpIds(Peer publisher, List<Publish> planned) {
     RoutingSettings routing = rules.settings().routing();
     return lookup.lookUp(
@@ -255,8 +254,8 @@ final class Publications implements MetaEvents {
   }
 
   /**
-   * A crash can leave an event in its history, which then recognizes the retry, and lose its
-   * retained value. A long-lived id is left out, because its duplicate may be outdated by days.
+   * Retains a duplicate's value, because a crash can lose the value while the history keeps the
+   * event and recognizes the retry. Skips long-lived ids, whose duplicates may be days old.
    */
   private void restoreValue(Publication duplicate, PublishOptions options, Name name, Named first) {
     if (options.retain()
@@ -308,10 +307,10 @@ final class Publications implements MetaEvents {
   }
 
   /**
-   * Publishes an event that came from another system: without a publisher, and it goes to none.
+   * Publishes an event from an external system. It has no publishing session.
    *
-   * @param ingressBatch that it belongs to
-   * @return why it is not published, or null
+   * @param ingressBatch the event's batch
+   * @return the error, or null if it was published
    */
   @Nullable Uri publish(IngressEvent event, IngressBatch ingressBatch) {
     if (!isOpenToPublishers(event.topic())) {
@@ -361,11 +360,11 @@ final class Publications implements MetaEvents {
   }
 
   /**
-   * Keeps what is to be retained or recorded, before anybody receives it.
+   * Retains a publication and adds it to its histories as needed, before any delivery.
    *
-   * @param name that its publisher has given it, if any
-   * @param confirmation waits until it is recorded, if there is one
-   * @return the position among the retained events, 0 when it is not retained
+   * @param name its deduplication id, if any
+   * @param confirmation waits until it is recorded, if not null
+   * @return the position among the retained events, or 0 if it is not retained
    */
   private long remember(
       Publication publication,
@@ -400,8 +399,8 @@ final class Publications implements MetaEvents {
   }
 
   /**
-   * Returns whether one history is all that promises to keep an event. Otherwise a crash may leave
-   * the event in one place and not in another, and a repetition has to reach that one.
+   * Returns whether a single history is the event's only durable destination. With several, a crash
+   * may leave the event in only some, and a retry must reach the others.
    */
   private boolean isKeptOnce(Uri topic, PublishOptions options) {
     return recorder.isOnDiskOnce(topic)
@@ -410,9 +409,9 @@ final class Publications implements MetaEvents {
   }
 
   /**
-   * Makes a recorded event's publisher, or the system that it came from, wait for the disks.
+   * Makes a recorded event's publisher or ingress batch wait until it is on disk.
    *
-   * @param first the publication that it repeats, if any
+   * @param first the original, if this is a duplicate
    */
   private void awaitStored(
       Publication publication, @Nullable Named first, @Nullable Confirmation confirmation) {
@@ -439,7 +438,7 @@ final class Publications implements MetaEvents {
     return position;
   }
 
-  /** Takes up a publication of another node, for the subscribers of this one. */
+  /** Delivers another node's publication to this node's subscribers. */
   void receive(Publication publication) {
     Retained how = publication.retained();
     if (how == null) {
@@ -530,7 +529,7 @@ final class Publications implements MetaEvents {
     return writes.details(topic, options, rules.relayed(options.attributes()));
   }
 
-  /** Records a publication, which those who get it then belong to. */
+  /** Records a publish span, which becomes the parent of the receivers' spans. */
   private Told traced(Uri topic, Told told) {
     if (loop.tracer().equals(Tracer.NONE)) {
       return told;
@@ -582,9 +581,9 @@ final class Publications implements MetaEvents {
   }
 
   /**
-   * Publishes a testament of a session that has just been closed. It goes the way of the router's
-   * own events, so that it precedes those which tell that the session has left; and because a
-   * session may end while a publication is being delivered.
+   * Publishes a testament of a session that has just closed. It is posted like the router's own
+   * events, because it must precede the session's leave events, and because a session can end in
+   * the middle of a delivery.
    */
   void execute(Peer testator, Publish testament) {
     Uri error = refusal(testator, testament);

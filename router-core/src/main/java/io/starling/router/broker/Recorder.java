@@ -24,9 +24,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds publications to the histories of their topics. What the latest topics have is remembered, in
- * a table of fixed size, so that a topic without a history costs one look at it, and a publication
- * in a realm without histories a look whether it has any.
+ * Adds publications to the histories of their topics. A fixed-size cache maps recent topics to
+ * their histories, so a topic without a history costs one lookup. A realm without histories skips
+ * the cache.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -49,7 +49,7 @@ final class Recorder {
     this.histories = histories;
   }
 
-  /** Returns whether a publication is to be recorded. */
+  /** Returns whether a history should record a publication. */
   boolean wants(Publication publication) {
     return isThere() && !of(publication.topic()).isEmpty() && publication.isRecordable();
   }
@@ -76,7 +76,7 @@ final class Recorder {
     return histories.storage().isLeaving();
   }
 
-  /** Returns whether the histories of a topic take more events. */
+  /** Returns whether all histories of a topic accept more events. */
   boolean hasRoom(Uri topic) {
     for (History history : of(topic)) {
       if (!history.events().hasRoom()) {
@@ -87,11 +87,11 @@ final class Recorder {
   }
 
   /**
-   * Says when the latest event of a topic is as safe as it is meant to be.
+   * Reports when a topic's latest event is as durable as its histories require.
    *
    * @param doubtful a publication that may be only in a replica on this node, or 0
-   * @param then takes null, or why it is not, from any thread
-   * @return how often it will be called
+   * @param then called on any thread with null or the failure
+   * @return how many times {@code then} will be called
    */
   int whenStored(Uri topic, long doubtful, Consumer<@Nullable Failure> then) {
     int later = 0;
@@ -156,7 +156,7 @@ final class Recorder {
         .toList();
   }
 
-  /** Returns whether the events of a topic are on disk in one history, and in no other. */
+  /** Returns whether exactly one durable history covers a topic. */
   boolean isOnDiskOnce(Uri topic) {
     int durable = 0;
     for (History history : of(topic)) {
@@ -165,7 +165,7 @@ final class Recorder {
     return durable == 1;
   }
 
-  /** Records a publication that is wanted. */
+  /** Records an event for which {@code wants} returned true. */
   void record(KeptEvent event) {
     Counters counters = loop.counters();
     long unixMillis = loop.unixMillis();
@@ -199,7 +199,7 @@ final class Recorder {
     all.forEach(EventHistory::endBatch);
   }
 
-  /** Whether the realm has any history; what is known of topics ends when the settings change. */
+  /** Returns whether the realm has any history. Clears the cache if the settings have changed. */
   @SuppressWarnings("ReferenceEquality") // Each change makes another table.
   private boolean isThere() {
     PatternTable<History> present = histories.table();

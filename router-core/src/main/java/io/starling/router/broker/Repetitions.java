@@ -12,8 +12,8 @@ import io.starling.router.protocol.NodeRequest.PublicationName;
 import java.util.function.Consumer;
 
 /**
- * Recognises publications that a publisher repeats since it does not know whether they got through,
- * perhaps by another node than before.
+ * Deduplicates publications that a publisher retries after an unknown outcome, possibly through
+ * another node.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -43,7 +43,7 @@ final class Repetitions extends Timer {
     first(name, publication).recalled(publication);
   }
 
-  /** Returns the first publication of a name, which may be this one. */
+  /** Returns the first publication with a deduplication id, which may be this one. */
   Named first(Name name, long publication) {
     Named first = named.add(name, publication, loop.now());
     if (first.id() == publication) {
@@ -73,9 +73,9 @@ final class Repetitions extends Timer {
   }
 
   /**
-   * Tells other nodes of a publication that is safe: a repetition there is answered as if it were
-   * the first one, even if this node is lost. A node whose queue is full misses the id, but the
-   * replicas of a durable event learn it from the event.
+   * Announces a safe publication's id, so that other nodes acknowledge a duplicate like the
+   * original even if this node fails. A node whose queue is full misses the id, but the replicas of
+   * a durable event learn it from the event.
    */
   void tellOthers(Name name, long publication) {
     if (!loop.nodes().nodes().isEmpty()) {
@@ -83,7 +83,7 @@ final class Repetitions extends Timer {
     }
   }
 
-  /** A publication was refused, so that it may be repeated. */
+  /** Frees the id of a refused publication, so that it can be retried. */
   void refused(Name name) {
     named.remove(name);
   }

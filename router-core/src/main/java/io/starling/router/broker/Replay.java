@@ -25,18 +25,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a subscriber still gets for one SUBSCRIBE that wants retained events: these, and behind them
- * the live events that came meanwhile.
+ * The backlog of one SUBSCRIBE that asked for retained events: first those events, then the live
+ * events that arrived during the replay.
  *
- * <p>It remembers topics and no retained events, so that a reader who takes its time keeps none in
- * memory that the realm has forgotten. A topic whose event was replaced meanwhile is left out: the
- * newer event is among the live ones.
+ * <p>It holds topics instead of retained events, so a slow reader does not pin events that the
+ * realm has dropped. A topic whose event was replaced is skipped, because the newer event arrives
+ * live.
  *
  * <p>Threads: belongs to the subscriber's loop.
  */
 final class Replay {
 
-  /** An event that is to be sent, and about how many bytes it takes. */
+  /** An event to send, with its approximate size. */
   record Due(Event event, long bytes) {}
 
   private static final int BYTES_OF_EVENT = 256;
@@ -65,9 +65,9 @@ final class Replay {
   }
 
   /**
-   * Begins, or begins again, with the events up to a position.
+   * Starts or restarts the replay, with the events up to a position.
    *
-   * @param wantsEnd whether a {@link RetainedEnd} is to follow them
+   * @param wantsEnd whether a {@link RetainedEnd} must follow them
    */
   void begin(long position, boolean wantsEnd) {
     upTo = position;
@@ -76,7 +76,7 @@ final class Replay {
     sent = 0;
   }
 
-  /** Leaves out the events from a time on, because the member reads them from a history. */
+  /** Skips events at or after a time, because the member reads them from a history. */
   void omitStored(long sinceUnixMillis) {
     storedSince = sinceUnixMillis;
   }
@@ -97,7 +97,7 @@ final class Replay {
     return owesEnd;
   }
 
-  /** Takes a live event, which waits for those before it; returns about how many bytes it has. */
+  /** Queues a live event, and returns its approximate size in bytes. */
   long hold(Event event) {
     long bytes = BYTES_OF_EVENT + ValueSize.of(event.payload());
     live.add(new Due(event, bytes));
@@ -105,12 +105,12 @@ final class Replay {
     return bytes;
   }
 
-  /** About how many bytes the live events take that wait. */
+  /** Returns the approximate size of the queued live events. */
   long liveBytes() {
     return liveBytes;
   }
 
-  /** Takes the next event, or null when there is none left. */
+  /** Removes and returns the next event, or null if none is left. */
   @Nullable Due next() {
     Iterator<Uri> left = topics;
     if (left == null) {
@@ -162,7 +162,7 @@ final class Replay {
         due.payload());
   }
 
-  /** Returns the topics in the order of their events; of too many those with the latest ones. */
+  /** Returns the topics in event order. Above the replay limit, the oldest are omitted. */
   private Iterator<Uri> topics() {
     Loop loop = peer.loop();
     List<KeptEvent> events = find(membership.members.match, membership.members.uri);

@@ -8,12 +8,12 @@ import io.starling.wamp.message.Event;
 import java.util.LinkedHashSet;
 
 /**
- * The replays of a session, one after the other, at the pace at which its client reads: they fill
- * half of the outbound queue and leave the rest to live events and answers. A client that keeps up
- * gets all of a short replay at once.
+ * Sends a session's replays one at a time, at its client's pace. They fill at most half of the
+ * outbound queue, leaving the rest for live events and responses. A client that keeps up gets a
+ * short replay at once.
  *
- * <p>When there is room again is looked up by a timer, since a link tells of it only after its
- * queue was so long that live events were dropped.
+ * <p>A timer polls for room, because a link signals room only after its queue was so long that live
+ * events were dropped.
  *
  * <p>Threads: belongs to the session's loop.
  */
@@ -38,7 +38,7 @@ final class Replays extends Timer {
     this.loop = peer.loop();
   }
 
-  /** Adds the retained events up to a position; a replay that is under way begins again. */
+  /** Replays the retained events up to a position. A running replay restarts. */
   void begin(Replay replay, long upTo, boolean wantsEnd) {
     replay.membership.setReplay(replay);
     replays.add(replay);
@@ -48,17 +48,17 @@ final class Replays extends Timer {
     }
   }
 
-  /** Queues a live event behind the retained ones; its payload is on the heap. */
+  /** Queues a live event after the retained ones. Its payload must be on the heap. */
   void hold(Replay replay, Event event) {
     heldBytes += replay.hold(event);
   }
 
-  /** About how many bytes the live events take that wait. */
+  /** Returns the approximate size of the queued live events. */
   long heldBytes() {
     return heldBytes;
   }
 
-  /** Ends a replay, and forgets what the member has not got yet. */
+  /** Ends a replay, and discards its unsent events. */
   void end(Replay replay) {
     replay.membership.setReplay(null);
     heldBytes -= replay.liveBytes();
@@ -89,7 +89,7 @@ final class Replays extends Timer {
     return loop.limits().outboundSoft() / 2 - peer.link().queuedBytes();
   }
 
-  /** Sends an event, or ends the replay when there is none; returns about how many bytes it has. */
+  /** Sends the next event, or ends the replay. Returns the approximate cost in bytes. */
   private long sendNext(Replay replay) {
     long held = replay.liveBytes();
     Due next = replay.next();

@@ -40,9 +40,9 @@ final class RetainedSyncs extends Timer {
   }
 
   /**
-   * Waits for the changes that are made up to the end of the loop's current task.
+   * Waits for all changes up to the end of the loop's current task.
    *
-   * @param then gets null, or why they are not on disk; in a later task of this loop
+   * @param then gets null or the failure, in a later task of this loop
    */
   void await(Consumer<@Nullable Failure> then) {
     next.add(then);

@@ -49,7 +49,7 @@ public final class RetainedWrites {
 
   private static final Duration DISK_TIME = Duration.ofSeconds(8);
 
-  /** Holding visits all recent tombstones, which is too much work for each removal. */
+  /** Holding tombstones scans all recent ones, which is too slow for every removal. */
   private static final Duration HOLD_INTERVAL = Duration.ofSeconds(1);
 
   /** One confirmation is enough. Asking two nodes avoids waiting for one that is frozen. */
@@ -135,7 +135,7 @@ public final class RetainedWrites {
         : details; // A copy is smaller, but has no nulls.
   }
 
-  /** Returns why a publication must have no effect, or null. */
+  /** Returns why a publication must be refused, or null. */
   @Nullable Failure refusal(Publication publication, PublishOptions options) {
     if (!options.retain() && (options.attributes().isEmpty() || isBridged(options))) {
       return null;
@@ -164,7 +164,7 @@ public final class RetainedWrites {
     return noRoom;
   }
 
-  /** An event of MQTT or of a bridge is delivered anyway, because its source cannot react. */
+  /** Events from MQTT or a bridge are delivered without room, because their source cannot react. */
   private boolean needsRoom(PublishOptions options) {
     return !isRemoval(options)
         && (isStored(options)
@@ -200,7 +200,7 @@ public final class RetainedWrites {
         && retained.isCrowded(change(publication), loop.now());
   }
 
-  /** Makes an ordinary event of one that its topic cannot retain, so that no node retains it. */
+  /** Clears the retain flag if the topic has no room for the event, so that no node retains it. */
   Publication unlessCrowded(Publication publication) {
     if (!isCrowded(publication)) {
       return publication;
@@ -210,7 +210,7 @@ public final class RetainedWrites {
     return publication.with(publication.id(), null);
   }
 
-  /** Lists an event that was delivered but not retained among the losses. */
+  /** Records the loss of an event that was delivered but not retained. */
   void countLoss(Publication publication) {
     if (isEnabled()) {
       loop.lost(publication.passage(histories.realm(), Party.ROUTER, Fate.NOT_RETAINED));
@@ -280,10 +280,10 @@ public final class RetainedWrites {
   }
 
   /**
-   * Makes a confirmation fail if its event found no room, or else wait for the disks that its
-   * options ask for.
+   * Fails a confirmation if its event found no room. Otherwise makes it wait for the disks that its
+   * options require.
    *
-   * @return false if it fails
+   * @return false if it failed
    */
   boolean confirm(Uri topic, PublishOptions options, boolean hadRoom, Confirmation confirmation) {
     if (!isStored(options) && !promisesValue(options)) {
@@ -300,8 +300,8 @@ public final class RetainedWrites {
   }
 
   /**
-   * Keeps another system from forgetting a retained event before it is on disk. A failed disk does
-   * not block that system: the value stays in memory, and is written when the disk recovers.
+   * Delays the batch until a retained event is on disk, so that its source does not discard it
+   * early. A failed disk does not block: the value stays in memory, and is written on recovery.
    */
   void awaitOwnDisk(IngressBatch batch) {
     if (syncs.hasDisk()) {
@@ -374,7 +374,7 @@ public final class RetainedWrites {
             replies -> then.accept(Boolean.TRUE.equals(replies.getFirst().result())));
   }
 
-  /** The confirmation relies on it, so it is never dropped. Only nodes with room are replicas. */
+  /** Never dropped, because the confirmation relies on it. Only nodes with room are replicas. */
   private void sendRemoval(RemoteNode node, Change change) {
     requests().tell(List.of(node), removal(change));
   }

@@ -7,7 +7,7 @@ import io.starling.wamp.message.Payload;
 import java.time.Duration;
 import java.util.Map;
 
-/** For how long an event is retained. */
+/** Computes the time to live of retained events. */
 final class Retention {
 
   /** A removal travels between nodes as a retained event that expires at once. */
@@ -21,8 +21,8 @@ final class Retention {
   }
 
   /**
-   * Returns the time in milliseconds, 0 for no end: what the publisher wants, cut to the limit. A
-   * wish that is no positive integer is none.
+   * Returns the publisher's requested TTL in milliseconds, capped at the limit; 0 means unlimited.
+   * A TTL that is not a positive integer is ignored.
    *
    * @param limit zero for none
    */
@@ -35,7 +35,7 @@ final class Retention {
     return most == 0 ? wanted : Math.min(wanted, most);
   }
 
-  /** Cuts the time that another node gives to this node's limit. */
+  /** Caps another node's TTL at this node's limit. */
   static long millis(Retained given, Duration limit) {
     long most = limit.toMillis();
     return given.millis() == 0 ? most : most == 0 ? given.millis() : Math.min(given.millis(), most);

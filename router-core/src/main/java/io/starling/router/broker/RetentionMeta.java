@@ -22,8 +22,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * The procedures {@code starling.retained...}: WAMP has no way to see which topics have a retained
- * event, nor to take one back.
+ * The procedures {@code starling.retained...}. WAMP itself cannot list or remove retained events.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -64,7 +63,7 @@ final class RetentionMeta {
     }
   }
 
-  /** Answers with the topics of the events that a subscriber of everything would get. */
+  /** Returns the matching retained topics that the caller may see, up to the replay limit. */
   private void list(MetaCall call) {
     Visibility visibility = rules.sight(call.caller(), Action.CALL, call.procedure());
     List<KeptEvent> events =
@@ -91,8 +90,8 @@ final class RetentionMeta {
   }
 
   /**
-   * Answers with the number of topics whose retained events were forgotten. All nodes forget what
-   * is older than one and the same moment.
+   * Clears retained events on all nodes up to one shared timestamp. The result is the number of
+   * topics cleared.
    */
   private void clear(MetaCall call, MetaProcedures procedures) {
     Signature.refuseUnknown("option", call.dict(1).keySet(), List.of("match", "reset_revisions"));
@@ -114,7 +113,7 @@ final class RetentionMeta {
     return cleared;
   }
 
-  /** Nodes have the same events, but for what one of them had no room for. */
+  /** All nodes have the same events, except those for which a node had no room. */
   private static long mostOf(long here, List<ClearRetained.Cleared> there) {
     return there.stream()
         .mapToLong(it -> Objects.requireNonNullElse(it.topics(), 0L))

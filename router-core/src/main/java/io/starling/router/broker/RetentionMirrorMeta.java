@@ -52,8 +52,8 @@ final class RetentionMirrorMeta {
   }
 
   /**
-   * Answers with a version and the topics; without the topics if the caller has that version. With
-   * the option {@code mirror}, it lists the events of that mirror that the caller could withdraw.
+   * Returns a version and the topics, or only the version if the caller already has it. With the
+   * option {@code mirror}, lists that mirror's events that the caller could withdraw.
    */
   private void topics(MetaCall call) {
     Peer caller = call.caller();
@@ -124,7 +124,7 @@ final class RetentionMirrorMeta {
     return Math.floorMod(hash, Ids.MAX) + 1;
   }
 
-  /** Clears the topics whose retained event came directly from a realm; answers with how many. */
+  /** Clears the topics whose retained event came directly from a realm, and returns the count. */
   private void withdraw(MetaCall call, MetaProcedures procedures) {
 
     List<Uri> topics = call.texts(0).stream().map(Uri::of).toList();

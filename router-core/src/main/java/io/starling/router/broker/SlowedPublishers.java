@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Publishers that are not read from for a moment, because the node is short of memory: what they
- * have sent already is still published.
+ * Briefly stops reading from publishers while the node is short of memory. Messages that were
+ * already sent are still published.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -25,7 +25,7 @@ final class SlowedPublishers extends Timer {
     this.loop = loop;
   }
 
-  /** Called when somebody has published. */
+  /** Called after each publication. */
   void published(Peer publisher) {
     if (!loop.shortage().slowsPublishers() || !paused.add(publisher)) {
       return;

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event of another system that is to be on disk before that system forgets it. When the disk has
- * failed, it is asked again each second.
+ * Delays an ingress batch until an event is on disk, so that its source does not discard it early.
+ * Retries every second after a disk failure.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -33,7 +33,7 @@ final class StoredIngress extends Timer {
     this.batch = batch;
   }
 
-  /** Has the batch wait for the event, which was recorded just now. */
+  /** Makes the batch wait for the event that was just recorded. */
   void await() {
     missing =
         recorder.whenStored(
@@ -62,6 +62,6 @@ final class StoredIngress extends Timer {
   @Override
   public void expired(long nowNanos) {
     await();
-    batch.end(); // It has begun once more, or all is stored.
+    batch.end(); // Ends the previous wait. await() has begun a new one if needed.
   }
 }

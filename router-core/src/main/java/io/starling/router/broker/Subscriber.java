@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the broker keeps of a session: its subscriptions, the retained events that it is still to
- * get, and who waits for it.
+ * The broker's state for one session: its subscriptions, its pending replays, and the publishers
+ * that wait for it.
  *
  * <p>Threads: belongs to the session's home loop.
  */
@@ -30,7 +30,6 @@ public final class Subscriber {
   /** The subscriptions that a protocol adapter keeps outside the broker. */
   private int external;
 
-  /** Makes the state of a session that has subscribed to nothing. */
   public Subscriber(Peer peer) {
     this.peer = peer;
   }
@@ -39,7 +38,7 @@ public final class Subscriber {
     return memberships == null ? null : memberships.get(subscription);
   }
 
-  /** Returns the topic of an event, which patterns tell and others know. */
+  /** Returns an event's topic, from its details or else from its subscription. */
   public @Nullable Uri topicOf(Event event) {
     Uri told = event.details().topic();
     Members.Membership membership = membership(event.subscription());
@@ -113,7 +112,7 @@ public final class Subscriber {
     return all;
   }
 
-  /** The session has ended. */
+  /** Called when the session ends. */
   void clear() {
     while (external > 0) {
       removeExternal();
@@ -122,12 +121,12 @@ public final class Subscriber {
     hasLeft = true;
   }
 
-  /** Returns whether the session has ended: it joins nothing any more. */
+  /** Returns whether the session has ended, and so must not subscribe again. */
   boolean hasLeft() {
     return hasLeft;
   }
 
-  /** Returns the retained events that the session is still to get. */
+  /** Returns the session's replays, creating the queue if needed. */
   Replays replays() {
     Replays present = replays;
     if (present == null) {
@@ -142,7 +141,7 @@ public final class Subscriber {
     return replays != null;
   }
 
-  /** The session has got all retained events, and what waited behind them. */
+  /** Called when the last replay has ended. */
   void forgetReplays() {
     replays = null;
     if (queuedBytes() <= peer.loop().limits().outboundSoft() / 2) {
@@ -150,13 +149,13 @@ public final class Subscriber {
     }
   }
 
-  /** Returns the bytes that wait for the client: at its link, and behind retained events. */
+  /** Returns the bytes queued for the client, in its link and in its replays. */
   long queuedBytes() {
     Replays present = replays;
     return peer.link().queuedBytes() + (present == null ? 0 : present.heldBytes());
   }
 
-  /** Returns whether more bytes than these wait for the client. */
+  /** Returns whether the client's queued bytes exceed a threshold. */
   boolean isAbove(long queued) {
     return replays == null ? peer.link().isAbove(queued) : queuedBytes() > queued;
   }
@@ -172,7 +171,7 @@ public final class Subscriber {
     return waiting != null && waiting.stream().anyMatch(paused -> paused.isOf(publisher));
   }
 
-  /** Holds up events of another system for this session; false when they have waited enough. */
+  /** Makes an ingress batch wait for this session. Returns false after a timeout. */
   boolean holdUp(IngressBatch ingressBatch, Event event) {
     AwaitedSubscriber present = awaited;
     if (present == null) {
@@ -188,7 +187,7 @@ public final class Subscriber {
     }
   }
 
-  /** Lets those who waited for this session go on; its queue has shrunk or it left. */
+  /** Resumes waiting publishers and batches, after the queue has shrunk or the session left. */
   public void releaseWaiting() {
     if (awaited != null) {
       awaited.end();

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A subscription of a realm, shared by all its subscribers: what the routing snapshot knows of it.
+ * A realm's routing entry for one topic or pattern, shared by all its subscribers.
  *
- * @param id the id that all subscribers of this node share
+ * @param id the id that all subscribers on this node share
  * @param uri the topic or pattern
- * @param match how the topic is matched
- * @param created when the first subscriber came, in milliseconds since 1970
- * @param loops the loops that have subscribers, as bits
+ * @param match the match policy
+ * @param created when the first subscriber joined, in milliseconds since 1970
+ * @param loops a bit set of the loops that have subscribers
  * @param nodes the other nodes that have subscribers, usually none
  */
 public record Subscription(
@@ -47,7 +47,7 @@ public record Subscription(
     return (loops & bit) != 0;
   }
 
-  /** Returns whether nobody is subscribed any more. */
+  /** Returns whether it has no subscribers on any node. */
   boolean isEmpty() {
     return loops == 0 && nodes.isEmpty();
   }

@@ -76,7 +76,7 @@ final class SubscriptionMeta {
         this::removeSubscriber);
   }
 
-  /** Returns a subscription as clients are told of it. */
+  /** Returns a subscription's details in the meta API's format. */
   static Map<String, Object> details(Subscription subscription) {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("id", subscription.id());
@@ -110,7 +110,7 @@ final class SubscriptionMeta {
     call.result(ids.page(Page.of(call)));
   }
 
-  /** What has a history has an id that it can be read by, also while nobody is subscribed. */
+  /** A topic with a history has an id even without subscribers, so that it can be read. */
   private void lookup(MetaCall call) {
     MatchPolicy match = IdsByMatch.matchOption(call, 1);
     Uri uri = Uri.of(call.text(0));

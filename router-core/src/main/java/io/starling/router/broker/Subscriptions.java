@@ -45,13 +45,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SUBSCRIBE and UNSUBSCRIBE of one realm on one loop, and the members of its subscriptions there.
+ * Handles SUBSCRIBE and UNSUBSCRIBE, and holds the members, for one realm on one loop.
  *
  * <p>Threads: belongs to one loop.
  */
 final class Subscriptions {
 
-  /** So many subscriptions of a session show what it has. */
+  /** Maximum number of subscriptions listed for one session. */
   static final int TOLD_MAX = 20;
 
   private static final String RETAIN_AS_PUBLISHED = "x_retain_as_published";
@@ -66,10 +66,10 @@ final class Subscriptions {
   private final Crowds crowds;
 
   /**
-   * Makes the subscriptions of a realm on a loop.
+   * Creates the subscriptions of a realm on a loop.
    *
-   * @param members by subscription, for those who deliver events
-   * @param events publishes what happens to subscriptions
+   * @param members by subscription id, shared with event delivery
+   * @param events publishes the subscription meta events
    */
   Subscriptions(
       Loop loop,
@@ -159,7 +159,7 @@ final class Subscriptions {
     return group == null ? List.of() : group.of(subscriber);
   }
 
-  /** Returns whether a session may subscribe; it is told when not. */
+  /** Returns whether a session may subscribe, and sends it an ERROR if not. */
   boolean allows(Subscriber subscriber, Subscribe request) {
     Uri uri = request.topic();
     MatchPolicy match = request.options().match();
@@ -180,7 +180,7 @@ final class Subscriptions {
     return true;
   }
 
-  /** Subscribes a session that is allowed to. Returns null if it has reached a limit. */
+  /** Subscribes an authorized session. Returns null if it has reached a limit. */
   @Nullable Membership admit(Subscriber subscriber, Subscribe request) {
     return admit(subscriber, request, Map.of(), Long.MAX_VALUE);
   }
@@ -251,7 +251,7 @@ final class Subscriptions {
     return limitExceeded == null;
   }
 
-  /** The first member of this loop, and maybe of all. */
+  /** Adds this loop's first member, and creates the subscription if it is new. */
   private void joinFirst(Subscriber subscriber, Subscribe request, Consumer<Members> join) {
     Uri uri = request.topic();
     MatchPolicy match = request.options().match();
@@ -289,16 +289,16 @@ final class Subscriptions {
   }
 
   /**
-   * Sends the retained events, behind SUBSCRIBED and before any live event: see {@link Replays}. A
-   * new member gets nothing older afterwards: see {@link Replayed}. One that repeats its SUBSCRIBE
-   * has had the live events all along and still gets them.
+   * Sends the retained events after SUBSCRIBED and before any live event; see {@link Replays}. A
+   * new member gets no older event afterwards; see {@link Replayed}. A member that repeats its
+   * SUBSCRIBE keeps getting all live events.
    */
   private void replayIfWanted(Membership membership, Subscribe request, long storedSince) {
     Subscriber subscriber = membership.subscriber;
     if (!request.options().getRetained() || membership.hasEnded()) {
       return;
     }
-    // Read when the interest is visible: what is retained later is delivered live.
+    // Read after the subscription is visible, so that later retained events arrive live.
     long upTo = retained.position();
     if (membership instanceof Replayed member && member.begin(upTo)) {
       loop.post(loop, member, 0);
@@ -359,7 +359,7 @@ final class Subscriptions {
     }
   }
 
-  /** The last member of this loop, and maybe of all. */
+  /** Handles the loss of this loop's last member, which may delete the subscription. */
   private void leaveLast(Members group, Peer leaver) {
     topics.leave(group.match, group.uri, loop.bit());
     if (topics.get(group.id) == null) {
@@ -367,7 +367,7 @@ final class Subscriptions {
     }
   }
 
-  /** See {@link Broker#subscriptions}: those that deliver come first. */
+  /** See {@link Broker#subscriptions}. Those that match the topic come first. */
   List<List<Object>> of(Subscriber subscriber, Uri topic) {
     Matches<Subscription> matches = new Matches<>();
     topics.match(topic, matches);
@@ -409,7 +409,7 @@ final class Subscriptions {
     return false;
   }
 
-  /** Ends all that a session had here. */
+  /** Ends all subscriptions of a session. */
   void leave(Subscriber subscriber) {
     subscriber.memberships().forEach(this::leave);
     subscriber.clear();
@@ -417,9 +417,9 @@ final class Subscriptions {
   }
 
   /**
-   * Filters or ends the memberships that are no longer allowed; called when rights have changed.
+   * Filters or ends the memberships that a permission change has forbidden.
    *
-   * @return how many were looked at
+   * @return the number of memberships checked
    */
   int revokeForbidden(Subscriber subscriber, Predicate<AccessRequest> isRevoked) {
     Peer peer = subscriber.peer;
@@ -471,10 +471,10 @@ final class Subscriptions {
   }
 
   /**
-   * Ends the membership of a session of this loop.
+   * Ends the membership of a session on this loop.
    *
-   * @param whose the rights of who wishes it
-   * @param reason a text for people, or null
+   * @param whose the requester's permissions
+   * @param reason a human-readable reason, or null
    */
   Ending revoke(long subscription, long session, Rights whose, @Nullable String reason) {
     Members group = members.get(subscription);

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The procedures {@code starling.topic...}: what there is to subscribe to, and what was said last.
- * A caller is told only of what it may subscribe to, so these need no right.
+ * The procedures {@code starling.topic...}, which list topics and return their retained events.
+ * They need no grant, because a caller sees only topics that it may subscribe to.
  *
  * <p>Threads: belongs to one loop.
  */

@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Topics {
 
-  /** An exact subscription without local subscribers, besides its topic. */
+  /** Bytes of an exact subscription without local subscribers, excluding its topic. */
   private static final int REMOTE_BYTES = 120;
 
-  /** A further node in a subscription's list. */
+  /** Bytes of each additional node in a subscription's list. */
   private static final int OWNER_BYTES = 8;
 
   private final Object writeSection;
@@ -53,11 +53,11 @@ public final class Topics {
   private final Map<RemoteNode, List<RemoteNode>> soleOwners = new HashMap<>();
 
   /**
-   * Makes an empty table.
+   * Creates an empty table.
    *
    * @param writeSection the lock of the realm's write section
-   * @param nodes is told of the interest of this node
-   * @param histories the topics and patterns that have ids while nobody is subscribed
+   * @param nodes is notified of this node's subscriptions
+   * @param histories the topics and patterns that have ids even without subscribers
    */
   public Topics(
       Object writeSection,
@@ -89,14 +89,14 @@ public final class Topics {
     return realm;
   }
 
-  /** Does something that shall have one order with all other changes of the realm. */
+  /** Runs work under the realm's lock, in one order with all its other changes. */
   void inWriteSection(Runnable work) {
     synchronized (writeSection) {
       work.run();
     }
   }
 
-  /** Returns the subscription of a topic or pattern, or null when nobody has subscribed. */
+  /** Returns the subscription of a topic or pattern, or null if it has no subscribers. */
   public @Nullable Subscription find(MatchPolicy match, Uri uri) {
     return snapshot.get(match, uri);
   }
@@ -114,7 +114,7 @@ public final class Topics {
     return found == null ? null : new HistoryMeta.Subscribed(found.match(), found.uri());
   }
 
-  /** Hands all subscriptions to a consumer, in no particular order. */
+  /** Visits all subscriptions, in no particular order. */
   void forEach(Consumer<Subscription> consumer) {
     PatternTable<Subscription> now = snapshot;
     for (MatchPolicy match : MatchPolicy.values()) {
@@ -150,11 +150,11 @@ public final class Topics {
   }
 
   /**
-   * Adds a loop's interest.
+   * Records that a loop has subscribers.
    *
    * @param now milliseconds since 1970
-   * @param beforeSwap runs in the write section before the interest becomes visible, so that what
-   *     it queues precedes what the interest causes
+   * @param beforeSwap runs in the write section before the change is visible, so that its output
+   *     precedes the subscription's events
    */
   void join(MatchPolicy match, Uri uri, long loopBit, long now, LongConsumer beforeSwap) {
     synchronized (writeSection) {
@@ -175,7 +175,7 @@ public final class Topics {
         : new Subscription(newId(match, uri), uri, match, now, 0, List.of());
   }
 
-  /** Removes a loop's interest, and the subscription with the last. */
+  /** Removes a loop from a subscription, and deletes the subscription if it is then empty. */
   void leave(MatchPolicy match, Uri uri, long loopBit) {
     synchronized (writeSection) {
       Subscription present = find(match, uri);
@@ -190,14 +190,14 @@ public final class Topics {
     }
   }
 
-  /** Returns the routes that the table has now. */
+  /** Returns a snapshot of the routes. */
   public InterestSnapshot routes() {
     synchronized (writeSection) {
       return new InterestSnapshot(snapshot);
     }
   }
 
-  /** Announces whether this node has an interest now. */
+  /** Announces again whether this node has subscribers for a route. */
   public void announceAgain(Interest interest) {
     synchronized (writeSection) {
       Subscription present = find(interest.match(), interest.uri());
@@ -216,7 +216,7 @@ public final class Topics {
     }
   }
 
-  /** Takes up that interest of another node has come or gone. */
+  /** Applies another node's added and removed subscriptions. */
   public void install(RemoteNode owner, List<Interest> come, List<Interest> gone) {
     synchronized (writeSection) {
       for (Interest interest : gone) {
@@ -267,7 +267,7 @@ public final class Topics {
     }
   }
 
-  /** Takes out the interest of a node that cannot be reached any more. */
+  /** Removes the subscriptions of a node that has become unreachable. */
   public void forget(RemoteNode owner) {
     outages.begin(owner);
     inWriteSection(() -> soleOwners.remove(owner));

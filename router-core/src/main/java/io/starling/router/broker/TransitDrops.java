@@ -14,7 +14,8 @@ import java.util.function.Predicate;
 
 /**
  * The subscriptions whose events this loop has dropped on the way to another loop or node. Each is
- * reported there once that way has room again, and its subscribers then get a {@link GapNotice}.
+ * reported to that destination once its queue has room, and its subscribers get a {@link
+ * GapNotice}.
  *
  * <p>Threads: belongs to one loop.
  */

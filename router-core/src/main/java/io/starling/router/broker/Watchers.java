@@ -36,8 +36,8 @@ final class Watchers extends Timer implements RetainedView.Listener {
   private final Matches<Members> matches = new Matches<>();
 
   /**
-   * Those with a backlog take turns, so that many snapshots delay other realms and users no more
-   * than one.
+   * Watchers with a backlog take turns, so that many snapshots delay other realms and users no more
+   * than one does.
    */
   private final UserTurns<Watcher> ready = new UserTurns<>(Watcher::user);
 
