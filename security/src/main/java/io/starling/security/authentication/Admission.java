@@ -24,8 +24,8 @@ final class Admission {
   private Admission() {}
 
   /**
-   * Returns the address that sources are compared with, or null when it cannot be told. Who comes
-   * by a Unix socket is on this machine as those are who come by loopback.
+   * Returns the address to match against sources, or null if it is unknown. A Unix socket client is
+   * local, so it counts as loopback.
    */
   static @Nullable InetAddress addressOf(Origin origin) {
     String text = origin.address();
@@ -41,8 +41,8 @@ final class Admission {
   }
 
   /**
-   * Returns why a client is not let in without a proof, or null when it may be: a web page of a
-   * stranger that somebody on this machine looks at is not a program on this machine.
+   * Returns why a client must authenticate, or null if it need not. An untrusted web page in a
+   * local browser connects from loopback, but is not a local program.
    */
   static @Nullable String lured(Origin origin) {
     InetAddress address = addressOf(origin);
@@ -56,9 +56,7 @@ final class Admission {
             + ".origins";
   }
 
-  /**
-   * Returns whether a source admits a method for anybody, be it one user only: see {@link Claim}.
-   */
+  /** Returns whether a source admits a method for at least one user. See {@link Claim}. */
   static boolean isForSome(Realm realm, AuthMethod method, Origin origin) {
     if (method == AuthMethod.ANONYMOUS) {
       return isFor(Role.ANONYMOUS, realm, method, origin);
@@ -69,17 +67,17 @@ final class Admission {
         || matching(ofUsers, method, origin).findAny().isPresent();
   }
 
-  /** Returns whether a source for all admits a method. */
+  /** Returns whether a source for {@code all} admits a method. */
   static boolean isForAll(Realm realm, AuthMethod method, Origin origin) {
     return isFor(Role.ALL, realm, method, origin);
   }
 
-  /** Returns whether a source for somebody, or one for all, admits a method. */
+  /** Returns whether a source for the role, or for {@code all}, admits a method. */
   static boolean isFor(Role who, Realm realm, AuthMethod method, Origin origin) {
     return matching(realm.effectiveSources(who).stream(), method, origin).findAny().isPresent();
   }
 
-  /** Like {@link #isFor}, for a stored user. An authority for devices cannot name such a user. */
+  /** Like {@link #isFor}, for a stored user, whom a device certificate authority cannot name. */
   static boolean isForUser(Role user, Realm realm, AuthMethod method, Origin origin) {
     return matching(realm.effectiveSources(user).stream(), method, origin)
         .anyMatch(source -> !source.admitsCertificatesWithoutAccount());
@@ -130,7 +128,7 @@ final class Admission {
         + origin.listener();
   }
 
-  /** Returns an address for people. */
+  /** Formats an address for messages. */
   static String text(@Nullable InetAddress address) {
     return address == null ? "an unknown address" : address.getHostAddress();
   }

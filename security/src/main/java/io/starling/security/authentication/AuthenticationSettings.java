@@ -7,8 +7,8 @@ import io.starling.settings.Schema;
 /**
  * How logins are checked.
  *
- * @param passwords how stored forms of passwords are made
- * @param passwordAsTicket whether the method {@code ticket} takes passwords
+ * @param passwords how passwords are hashed
+ * @param passwordAsTicket whether the method {@code ticket} accepts passwords
  * @param hashingThreads zero for half of the processors
  * @param waitingSize bytes, zero for a 32nd of the heap
  */
@@ -78,11 +78,9 @@ public record AuthenticationSettings(
         int refusedLoginsKept,
     @Key(doc = "Lock-outs after failed logins.") LockoutSettings lockout) {
 
-  /** The defaults. */
   public static final AuthenticationSettings DEFAULT =
       Schema.defaults(AuthenticationSettings.class);
 
-  /** Returns the same settings with other locks. */
   public AuthenticationSettings withLockout(LockoutSettings other) {
     return new AuthenticationSettings(
         passwordAsTicket,
@@ -97,14 +95,14 @@ public record AuthenticationSettings(
         other);
   }
 
-  /** Returns how many threads derive keys from passwords. */
+  /** Returns the number of password hashing threads. */
   int hashingThreadsMax() {
     return hashingThreads == 0
         ? Math.max(1, Runtime.getRuntime().availableProcessors() / 2)
         : hashingThreads;
   }
 
-  /** Returns the bytes that logins of one queue take when more wait than these in any case. */
+  /** Returns the byte limit of a login queue that exceeds its guaranteed capacity. */
   long waitingMax() {
     return waitingSize == 0 ? Runtime.getRuntime().maxMemory() / 32 : waitingSize;
   }

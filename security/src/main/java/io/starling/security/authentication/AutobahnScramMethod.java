@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code scram} as Autobahn and Crossbar.io have it. It differs from {@code wamp-scram} in the
- * nonce, which is the Base64 text of both ends' octets together and does not come back, in the text
- * that is signed, in the names, and in the stored form: {@link PasswordRecord.AutobahnScram}.
+ * {@code scram} as in Autobahn and Crossbar.io. It differs from {@code wamp-scram} in the signed
+ * message, the field names, the record ({@link PasswordRecord.AutobahnScram}) and the nonce, which
+ * is the Base64 of both sides' bytes and is not echoed by the client.
  */
 final class AutobahnScramMethod implements Method {
 
@@ -52,7 +52,7 @@ final class AutobahnScramMethod implements Method {
       return "scram does not support channel binding";
     }
     try {
-      // The text that is signed has no escapes.
+      // The signed message has no escaping.
       return SaslPrep.prepare(claim.authid()).matches("[^,=]*")
           ? null
           : "the authid has a character that scram does not support";
@@ -84,7 +84,7 @@ final class AutobahnScramMethod implements Method {
         + nonce;
   }
 
-  /** Autobahn refuses a challenge that has anything else. */
+  /** Autobahn refuses a challenge with any other key. */
   private static Map<String, Object> extra(PasswordRecord.AutobahnScram password, String nonce) {
     Map<String, Object> extra = new LinkedHashMap<>();
     extra.put("nonce", nonce);

@@ -20,10 +20,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's claim to be somebody, while a method examines it. A method asks for what the user has
- * and gets it for a user who does not exist as well, made up, so that it treats both alike; the
- * claim of such a user fails at the end, whatever the proof, as does that of a user who is disabled
- * or whom no source admits by this method from here.
+ * The identity that a client claims, while a method verifies it. For an unknown user, the method
+ * gets decoy credentials, so that it treats all users alike. The claim fails only at the end,
+ * whatever the proof, if the user is unknown or disabled, or if no source admits the user with this
+ * method and address.
  */
 final class Claim {
 
@@ -125,8 +125,8 @@ final class Claim {
   }
 
   /**
-   * Returns whether the proof may be a guess. Others neither count as guesses nor wait for the end
-   * of a lock: a program with an old key would keep out all others at its address.
+   * Returns whether the proof could be a guess. Lock-outs neither count nor block other proofs, or
+   * a program with an old key would lock out everyone at its address.
    */
   boolean isGuessable() {
     return isGuessable;
@@ -137,12 +137,12 @@ final class Claim {
     return isRecovery;
   }
 
-  /** Returns who the client claims to be, in its own words. */
+  /** Returns the authid as the client sent it. */
   String authid() {
     return authid;
   }
 
-  /** Returns the procedure that decides on this claim, or null if the realm's users do. */
+  /** Returns the dynamic authenticator, or null if the realm's users are used. */
   @Nullable DynamicAuthenticator authenticator() {
     return isRecovery ? null : Admission.authenticator(realm, method, attempt.origin());
   }
@@ -153,7 +153,7 @@ final class Claim {
     return login == null ? null : login.role();
   }
 
-  /** Returns whose failures are counted. */
+  /** Returns the keys under which failures are counted. */
   Lockouts.Who who() {
     return who;
   }
@@ -162,14 +162,14 @@ final class Claim {
     return identity;
   }
 
-  /** Returns whether the claimed user exists and may come in without a proof. */
+  /** Returns whether the claimed user exists and may log in without a proof. */
   boolean needsNoProof() {
     return identity != null && LoginPolicy.whyNot(this, realm, identity) == null;
   }
 
   /**
-   * Returns the stored form of a password, of a kind; that of nobody when there is none. Nobody's
-   * is made in any case, since that takes time.
+   * Returns the user's password record of a kind, or a decoy if there is none. The decoy is always
+   * computed, so that both cases take the same time.
    */
   <T extends PasswordRecord> T password(Class<T> kind) {
     T mock =
@@ -179,13 +179,13 @@ final class Claim {
     return stored(kind).orElse(mock);
   }
 
-  /** Returns the stored form of the password that is cheapest to verify a password against. */
+  /** Returns the password record that is cheapest to verify, or a decoy. */
   PasswordRecord anyPassword() {
     PasswordRecord mock = policy.decoys().anyPassword(realm, authid);
     return Passwords.cheapest(passwords()).orElse(mock);
   }
 
-  /** Returns whether there is a stored form of a kind; for the operator, clients are not told. */
+  /** Returns whether the user has a record of a kind. Never reveal this to the client. */
   boolean has(Class<? extends PasswordRecord> kind) {
     return stored(kind).isPresent();
   }
@@ -215,12 +215,12 @@ final class Claim {
     return identity == null ? Set.of() : identity.authorizedKeys();
   }
 
-  /** The proof is right: lets the client in, if it claims to be somebody who may come in. */
+  /** Accepts a client whose proof is correct, if the claimed user may log in. */
   Step proven(Map<String, Object> authextra) {
     return proven(Proof.with(authextra));
   }
 
-  /** Does the same for a proof that may end. */
+  /** Accepts a client whose proof is correct, and may expire or be revoked. */
   Step proven(Proof proof) {
     if (decision == null) {
       return policy.proven(this, proof);
@@ -229,30 +229,30 @@ final class Claim {
     return admitted == null ? disproven("") : policy.admitted(this, admitted, proof);
   }
 
-  /** Returns the same claim, on which a procedure of a client has decided. */
+  /** Returns a copy with the dynamic authenticator's decision. */
   Claim decided(DynamicDecision decided) {
     return new Claim(
         policy, attempt, realm, method, address, authid, null, decided, isGuessable, isRecovery);
   }
 
-  /** Returns the same claim, whose proof has turned out to be a password. */
+  /** Returns a guessable copy, for a proof that has turned out to be a password. */
   Claim byPassword() {
     return new Claim(
         policy, attempt, realm, method, address, authid, identity, decision, true, isRecovery);
   }
 
-  /** Returns the same client's claim to be somebody else, whom its proof has named. */
+  /** Returns a copy for the user that the proof names. */
   Claim of(String name) {
     return new Claim(policy, attempt, realm, method, address, name, Identity.find(realm, name));
   }
 
-  /** The proof is right, and speaks of somebody who is no user: lets them in with some groups. */
+  /** Accepts a client that has a correct proof but no account, with the given groups. */
   Step vouched(Set<String> groups, Proof proof) {
     return policy.vouched(this, groups, proof);
   }
 
   /**
-   * The proof is wrong.
+   * Refuses a wrong proof.
    *
    * @param why for the operator
    */
@@ -268,7 +268,7 @@ final class Claim {
     return policy.disproven(this, why);
   }
 
-  /** A token is not good any more, or never was: that counts, whoever it is said to be of. */
+  /** Refuses an invalid or outdated token, whether or not the claimed user exists. */
   Step disproven(TokenException refusal, String why) {
     if (refusal.isUndecided()) {
       return policy.postponed(this, Refusal.AUTHENTICATOR_FAILED, why);
@@ -279,17 +279,17 @@ final class Claim {
     return refusal.isOutdated() ? policy.outdated(this, why) : policy.disproven(this, why);
   }
 
-  /** The client was let in by this password: its stored forms may be made better, later. */
+  /** Reports the plain password of a successful login, so that its records can be upgraded. */
   void seen(String password) {
     policy.seen(this, password);
   }
 
-  /** Returns whether too many logins have failed lately. */
+  /** Returns whether a lock-out applies. */
   boolean isLocked() {
     return policy.isLocked(this);
   }
 
-  /** Too many logins have failed lately. */
+  /** Refuses the login because of a lock-out. */
   Step locked() {
     return policy.locked(this);
   }
@@ -300,8 +300,8 @@ final class Claim {
   }
 
   /**
-   * Returns this with whom the client shares its turn when many wait: with all of its address, if
-   * it has its own, and there with the same user, or who has the same token.
+   * Returns the login's owner in the fair queue. Logins are grouped by address, unless that is
+   * trusted or unknown, and then by user or token.
    *
    * @param proof what the client has sent
    */
@@ -322,9 +322,9 @@ final class Claim {
   }
 
   /**
-   * Too many wait already.
+   * Postpones the login because the queue is full.
    *
-   * @param limit what bounds them, for the operator
+   * @param limit the setting to raise, for the operator
    */
   Step busy(String limit) {
     return policy.postponed(
@@ -341,7 +341,7 @@ final class Claim {
         "too many large logins are still being checked after their clients have left");
   }
 
-  /** The router has failed. */
+  /** Refuses the login after an internal error. */
   Step failed() {
     return policy.mishap(this, "an internal error occurred during this login");
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface CookieLogins {
 
-  /** Knows no logins. */
+  /** Has no logins. */
   CookieLogins NONE = new CookieLogins() {};
 
   /** Starts the {@link Principal#credential} of a session that belongs to such a login. */

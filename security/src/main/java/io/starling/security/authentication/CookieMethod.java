@@ -22,11 +22,11 @@ import java.util.function.Consumer;
 
 /**
  * {@code cookie}: the client's HTTP request carries a login cookie, so there is no challenge. A
- * login that another node has created just now has half a second to become known here.
+ * login that another node has just created gets half a second to replicate to this node.
  */
 final class CookieMethod implements Method {
 
-  /** The delays in milliseconds before a login that may still arrive is looked for again. */
+  /** The retry delays, in milliseconds, for a login that may still be replicating. */
   private static final List<Integer> RETRIES = List.of(50, 450);
 
   private final LoginPolicy policy;
@@ -125,7 +125,7 @@ final class CookieMethod implements Method {
         : new Accept(who.withCredential(markedCredential(claim, who.authid(), id)));
   }
 
-  /** The mark takes the place of the requested role, which is read only for OpenID logins. */
+  /** The reset mark replaces the requested role, which is read only for OpenID logins. */
   private String markedCredential(Claim claim, String authid, String login) {
     return CookieLogins.CREDENTIAL_PREFIX
         + login
@@ -134,8 +134,8 @@ final class CookieMethod implements Method {
   }
 
   /**
-   * Returns the identity of an OpenID session with the groups that its login has now, or had at its
-   * end.
+   * Returns an OpenID session's principal with its login's current groups, or with the last ones if
+   * the login has ended.
    */
   Principal current(Uri realm, Principal principal) {
     String id = CookieLogins.idOf(principal);

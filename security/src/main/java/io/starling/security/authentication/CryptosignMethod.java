@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code cryptosign} (WAMP, "Cryptosign-based Authentication"): the client signs 32 random bytes
- * with one of the user's keys. What it says that it signed must be what it was asked to sign, so
- * that nothing can be replayed. A client that does not name itself is known by its key.
+ * with one of the user's keys. The signed bytes must equal the challenge, which prevents replay. A
+ * client without an authid is identified by its key.
  *
- * <p>A client that asks for {@code tls-exporter} over a connection that has it signs the bytes XOR
- * those of the connection. For other types, and other connections, the challenge does not name a
- * binding, and the client decides whether it goes on.
+ * <p>If the client requests {@code tls-exporter} and the connection supports it, the client signs
+ * the challenge XOR the channel binding. Otherwise the challenge names no binding, and the client
+ * decides whether to continue.
  */
 final class CryptosignMethod implements Method {
 
@@ -91,7 +91,7 @@ final class CryptosignMethod implements Method {
         : claim.disproven("the key does not belong to the user");
   }
 
-  /** Returns why an answer is no signature of the expected octets by a key, or null. */
+  /** Returns why an answer is not the key's signature of the expected bytes, or null. */
   static @Nullable String whatIsWrong(String key, byte[] expected, String answer) {
     if (!isHex(answer)
         || (answer.length() != SIGNATURE_DIGITS

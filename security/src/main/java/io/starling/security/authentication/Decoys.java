@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stored forms of passwords for users who do not exist, or have none. No password fits them.
+ * Fake password records for users who do not exist or have no password. No password matches them.
  *
- * <p>They look and cost as the realm's own do: functions, costs and lengths are drawn for each name
- * as often as the realm's users have them, so that a rare one tells nothing about who exists. What
- * is drawn for a name, and its salt, follow from the secret and the name, and stay: by weighted
- * rendezvous, so that a change of what users have moves no more names than it must.
+ * <p>Decoys look and cost like the realm's real records. Each name draws its function, cost and
+ * lengths, weighted by how many users have them, so a rare shape does not reveal that a user
+ * exists. The draw and the salt are derived from the secret and the name, and so are stable.
+ * Weighted rendezvous hashing changes as few names as possible when the weights change.
  *
- * <p>The salt of a user of a single sign-on realm is the same in all realms that use it. So is that
- * of nobody: it is drawn whether they would be kept there, as often as the realm's users are.
+ * <p>A single sign-on user has the same salt in all realms. Decoys imitate this, for the same share
+ * of names as among the realm's users.
  *
  * <p>Threads: safe for all.
  */
@@ -34,15 +34,15 @@ final class Decoys {
   private static final int HMAC_BYTES = 32;
   private static final int KEY_BYTES = 32;
 
-  /** What new salts of ours look like: Base64 of 16 bytes. */
+  /** New salts are 16 bytes in Base64. */
   private static final int SALT_LENGTH = 24;
 
   private static final int SALT_PADDING = 2;
 
-  /** More users than this are not looked at: enough to know what others have. */
+  /** The number of users sampled, which is enough to estimate the weights. */
   private static final int SAMPLE = 200;
 
-  /** Shapes that a realm's procedure is remembered for. */
+  /** The limit of shapes kept for a realm's dynamic authenticator. */
   private static final int SHAPES_MAX = 16;
 
   private static final double TWO_TO_53 = 0x1p53;
@@ -51,16 +51,16 @@ final class Decoys {
   private final PasswordSettings settings;
   private final Map<Uri, Habits> habits = new ConcurrentHashMap<>();
 
-  /** What procedures of clients give, by realm. */
+  /** The shapes that dynamic authenticators have returned, by realm. */
   private final Map<Uri, Map<Shape, Integer>> decided = new ConcurrentHashMap<>();
 
   /**
-   * What can be seen, or measured, of a stored form.
+   * The properties of a password record that a client can see or time.
    *
    * @param form which method it is for
    * @param keyLength bytes of the derived key
    * @param saltLength characters of the salt, with padding
-   * @param saltPadding how many of them are padding of Base64
+   * @param saltPadding characters of Base64 padding
    */
   private record Shape(Form form, Kdf kdf, int keyLength, int saltLength, int saltPadding) {
 
@@ -81,18 +81,18 @@ final class Decoys {
       return new Shape(form, kdf, keyLength, salt.length(), salt.length() - end);
     }
 
-    /** Returns what new ones look like. */
+    /** Returns the shape of new records. */
     static Shape ours(Form form, PasswordSettings settings) {
       return new Shape(form, settings.cost(form), KEY_BYTES, SALT_LENGTH, SALT_PADDING);
     }
   }
 
   /**
-   * What users of a realm have and how many of them, as of a version of the realm.
+   * Counts of the sampled users, at one version of a realm.
    *
-   * @param shapes stored forms of their passwords
-   * @param cheapest the forms that passwords in clear are verified against
-   * @param kept whether the single sign-on realm keeps what they have
+   * @param shapes by the shapes of their password records
+   * @param cheapest by the form that verifies a plain password
+   * @param kept by whether the single sign-on realm has their credentials
    */
   private record Habits(
       WeakReference<Realm> realm,
@@ -102,22 +102,22 @@ final class Decoys {
       Map<Boolean, Integer> kept) {}
 
   /**
-   * Makes mocks.
+   * Creates the decoys.
    *
-   * @param secret another makes other salts
+   * @param secret determines the salts
    */
   Decoys(LoginSecret secret, PasswordSettings settings) {
     this.secret = secret;
     this.settings = settings;
   }
 
-  /** Returns the stored form, of a kind, of nobody's password. */
+  /** Returns a name's decoy record of a kind. */
   <T extends PasswordRecord> T password(Realm realm, String authid, Class<T> kind) {
     Realm keeper = keeperOf(realm, authid);
     return kind.cast(made(formOf(kind), habitsOf(keeper).shapes(), keeper.uri() + "\0" + authid));
   }
 
-  /** A procedure of a client has given a stored form: what is made up shall look like it. */
+  /** Notes the shape of a dynamic authenticator's record, so that decoys imitate it. */
   void learn(Realm realm, PasswordRecord record) {
     Shape shape = Shape.of(record);
     Map<Shape, Integer> known =
@@ -127,7 +127,7 @@ final class Decoys {
     }
   }
 
-  /** Returns the stored form, of a kind, for whom a procedure of a client does not let in. */
+  /** Returns a decoy record for a client that the dynamic authenticator has refused. */
   <T extends PasswordRecord> T decided(Realm realm, String authid, Class<T> kind) {
     Map<Shape, Integer> shapes = decided.getOrDefault(realm.uri(), Map.of());
     return kind.cast(made(formOf(kind), shapes, "decided\0" + realm.uri() + "\0" + authid));
@@ -156,7 +156,7 @@ final class Decoys {
     };
   }
 
-  /** Returns the stored form of nobody's password that would be the cheapest to verify. */
+  /** Returns a decoy for the record that would be cheapest to verify. */
   PasswordRecord anyPassword(Realm realm, String authid) {
     Realm keeper = keeperOf(realm, authid);
     Form form =
@@ -217,7 +217,7 @@ final class Decoys {
     return draw(habitsOf(realm).kept(), "kept\0" + realm.uri() + "\0" + authid, true) ? sso : realm;
   }
 
-  /** Draws as often as the weights say; the same for the same purpose, as far as it can be. */
+  /** Makes a weighted choice that is stable for the same purpose. */
   private <T> T draw(Map<T, Integer> weights, String purpose, T otherwise) {
     T drawn = otherwise;
     double best = Double.POSITIVE_INFINITY;

@@ -19,13 +19,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a procedure of a client has decided on a claim: whom it lets in, and, for methods with a
- * proof, what that has to fit; or why it lets nobody in.
+ * A dynamic authenticator's decision: the admitted identity, with the credentials that a proof must
+ * match, or the reason for a refusal.
  *
- * @param admitted null when it lets nobody in
- * @param passwords stored forms
- * @param keys Ed25519 keys in hexadecimal, in lower case
- * @param whyNot for the operator, empty when somebody is let in
+ * @param admitted null if the client is refused
+ * @param passwords password records
+ * @param keys Ed25519 keys in lower-case hexadecimal
+ * @param whyNot for the operator; empty if the client is admitted
  */
 record DynamicDecision(
     @Nullable Admitted admitted, List<PasswordRecord> passwords, Set<String> keys, String whyNot) {
@@ -59,7 +59,7 @@ record DynamicDecision(
           "pubkey",
           "authorized_keys");
 
-  /** Whom a procedure lets in, and into which realm. */
+  /** The identity and realm that the authenticator assigns. */
   record Admitted(Uri realm, String authid, Set<String> roles, Map<String, Object> extra) {
 
     /** Returns the {@code authextra} of WELCOME, with what the proof adds. */
@@ -70,17 +70,16 @@ record DynamicDecision(
     }
   }
 
-  /** Nobody is let in. */
   static DynamicDecision refused(String why) {
     return new DynamicDecision(null, List.of(), Set.of(), why);
   }
 
   /**
-   * Reads what a procedure has returned. Nothing in it is ignored, because any part may have been
+   * Parses an authenticator's result. Nothing in it is ignored, because any part may have been
    * meant to restrict access.
    *
-   * @throws IllegalArgumentException when it does not answer the question; the text says what is
-   *     missing and shows nothing
+   * @throws IllegalArgumentException if the result is invalid; the message names the problem, but
+   *     no values
    */
   static DynamicDecision of(Claim claim, CallOutcome outcome) {
     AuthMethod method = claim.method();
@@ -190,7 +189,7 @@ record DynamicDecision(
     return kept;
   }
 
-  // ---------------------------------------------------------------------------- what proofs fit
+  // ---------------------------------------------------------------------------- credentials
 
   private static List<PasswordRecord> passwords(AuthMethod method, Map<?, ?> found) {
     return switch (method) {
@@ -200,7 +199,9 @@ record DynamicDecision(
     };
   }
 
-  /** As Crossbar.io: with a salt the secret is the derived key in Base64, else it is the secret. */
+  /**
+   * As in Crossbar.io, a secret with a salt is the derived key in Base64; otherwise it is plain.
+   */
   private static PasswordRecord.Cra cra(Map<?, ?> found) {
     String secret = text(found, "secret");
     if (found.get("salt") == null) {
@@ -236,7 +237,7 @@ record DynamicDecision(
         : new PasswordRecord.Scram(argon2, salt, storedKey, serverKey);
   }
 
-  /** Returns octets that are written in hexadecimal, or in Base64, in Base64. */
+  /** Converts a hexadecimal or Base64 value to Base64. */
   private static String octets(Map<?, ?> found, String key, boolean isHex, int length) {
     String text = text(found, key);
     byte[] octets;

@@ -20,20 +20,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Methods where a procedure of a client decides. It is called with realm, authid and details, and
- * returns a role, or a dictionary: {@link DynamicDecision}. An error of its own is a refusal; when
- * it fails or returns anything else, nobody is let in, and the log tells why. While it is not there
- * or takes too long, clients are to come again.
+ * Delegates logins to a dynamic authenticator. That procedure is called with realm, authid and
+ * details, and returns a role or a dictionary: see {@link DynamicDecision}. An application error is
+ * a refusal. Any other error or result fails the login, and is logged. If the procedure is
+ * unavailable or times out, the client must retry.
  *
- * <p>For {@code ticket} and {@code password} it is asked with the secret that the client has sent.
- * For methods with a proof it is asked before the challenge, for what the proof has to fit; then
- * the method goes on as for a user. Whom it refuses is challenged like others and fails at the end.
+ * <p>For {@code ticket} and {@code password}, the procedure gets the client's secret. For methods
+ * with a proof, it is called before the challenge and returns the credentials; the method then
+ * continues as for a stored user. A refused client is still challenged, and fails at the end.
  *
  * <p>Threads: safe for all.
  */
 final class DynamicMethod implements Method {
 
-  /** Errors in the namespace of the protocol by which a procedure refuses; others are mishaps. */
+  /** The protocol errors that mean a refusal. All others mean that the procedure has failed. */
   private static final Set<Uri> REFUSALS =
       Set.of(
           WampUris.NOT_AUTHORIZED,
@@ -42,7 +42,7 @@ final class DynamicMethod implements Method {
           Uri.of("wamp.error.no_such_principal"),
           Uri.of("wamp.error.authorization_denied"));
 
-  /** Errors that pass by themselves: the procedure is not there yet, or has too much to do. */
+  /** Transient errors: the procedure is not registered yet, or is overloaded. */
   private static final Set<Uri> PASSING =
       Set.of(
           WampUris.NO_SUCH_PROCEDURE,
@@ -61,10 +61,10 @@ final class DynamicMethod implements Method {
   private volatile @Nullable ProcedureCaller caller;
 
   /**
-   * Makes the method.
+   * Creates the method.
    *
    * @param pool waits for procedures
-   * @param methods those that go on when a procedure has decided
+   * @param methods check the proof after the procedure has decided
    */
   DynamicMethod(
       LoginPolicy policy,
@@ -77,7 +77,7 @@ final class DynamicMethod implements Method {
     this.methods = methods;
   }
 
-  /** Says how procedures are called; before, they refuse everybody. */
+  /** Sets the caller of the procedures. Until then, all logins are refused. */
   void callBy(ProcedureCaller router) {
     caller = router;
   }
@@ -119,7 +119,7 @@ final class DynamicMethod implements Method {
   }
 
   private static Step outcome(Claim decided) {
-    // Refused claims are disproven, with the reason that the procedure gave.
+    // This also fails a refused claim, with the procedure's reason.
     return decided.proven(Map.of());
   }
 

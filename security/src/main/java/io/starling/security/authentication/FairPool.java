@@ -12,10 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A few threads for what takes long, such as logins, and a bounded queue of tasks that wait for
- * them. Those of parties that are known come first, and have a thread more, so that they do not
- * even wait for what others have begun. These take turns: see {@link FairQueue}. So clients that
- * try much wait for themselves only.
+ * A small thread pool with a bounded queue, for slow work such as logins. Tasks of known parties
+ * have priority and one extra thread, so they do not wait for the running tasks of others. Parties
+ * take turns (see {@link FairQueue}), so a client with many attempts delays only itself.
  *
  * <p>Threads: safe for all.
  */
@@ -24,7 +23,7 @@ public final class FairPool implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FairPool.class);
   private static final long KEEP_SECONDS = 30;
 
-  /** Something to be done, and what is done instead when there is no place for it. */
+  /** The work, and the callback that runs instead if the queue is full. */
   private record Task(Runnable work, Runnable refuse) {}
 
   private final int threads;
@@ -35,24 +34,24 @@ public final class FairPool implements AutoCloseable {
   private int othersAtWork;
   private int atWork;
 
-  /** How many threads have a task, or look for one. */
+  /** The number of threads that run a task or look for one. */
   private int runs;
 
   /**
-   * Makes a pool; its threads come with the first work and go when there is none.
+   * Creates a pool whose threads start on demand and exit when idle.
    *
    * @param name of the threads
-   * @param threads how many work at a time for others than those who are known, at least 1
-   * @param queue how many tasks wait at most of those who are known, and of the others, at least 1
+   * @param threads the concurrency for unknown parties, at least 1
+   * @param queue the capacity of each queue, for known and for unknown parties; at least 1
    */
   public FairPool(String name, int threads, int queue) {
     this(Thread.ofPlatform().name(name + "-", 0).daemon().factory(), threads, new Room(queue, 0));
   }
 
   /**
-   * Makes a pool.
+   * Creates a pool.
    *
-   * @param room for those who are known, and as much for the others
+   * @param room the capacity of each of the two queues
    */
   FairPool(ThreadFactory factory, int threads, Room room) {
     this.threads = threads;
@@ -70,17 +69,17 @@ public final class FairPool implements AutoCloseable {
   }
 
   /**
-   * Runs something soon, or refuses it at once when too many wait.
+   * Queues a task, or refuses it if the queue is full.
    *
-   * @param isKnown whether it comes before what others want
-   * @param party with whom it shares its turn
-   * @param refuse is run instead when there is no place for it, now or later
+   * @param isKnown whether the task has priority
+   * @param party the tasks of a party share one turn
+   * @param refuse runs instead if the task is rejected, or evicted later
    */
   public void run(boolean isKnown, Object party, Runnable work, Runnable refuse) {
     run(isKnown, new Owner(party, party, 1), work, refuse);
   }
 
-  /** The same for a member of a party, whose members take turns as well. */
+  /** Queues a task for a member of a party. The members also take turns. */
   void run(boolean isKnown, Owner owner, Runnable work, Runnable refuse) {
     Task task = new Task(work, refuse);
     List<Task> displaced;
@@ -93,9 +92,7 @@ public final class FairPool implements AutoCloseable {
     }
   }
 
-  /**
-   * Lets a thread do the next task, if one waits and not all are busy; false when the node stops.
-   */
+  /** Starts the next task, if there is one and a thread is free. Returns false after shutdown. */
   private boolean goOn() {
     synchronized (lock) {
       if (runs > threads || known.size() + others.size() == 0) {
@@ -148,19 +145,19 @@ public final class FairPool implements AutoCloseable {
     }
   }
 
-  /** Returns how many tasks wait or are being done. */
+  /** Returns the number of queued and running tasks. */
   int present() {
     synchronized (lock) {
       return known.size() + others.size() + atWork;
     }
   }
 
-  /** Returns how many runs the threads have before them. */
+  /** Returns the length of the executor's own queue. */
   int pendingRuns() {
     return executor.getQueue().size();
   }
 
-  /** Ends the threads; what waits is not done. */
+  /** Stops the threads, and drops the queued tasks. */
   @Override
   public void close() {
     executor.shutdownNow();

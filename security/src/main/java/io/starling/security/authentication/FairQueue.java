@@ -11,38 +11,38 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded queue in which parties take turns, and so do the members of each. So whoever comes with
- * much delays others by one item and takes no place away from them: of too many items the party
- * that has most loses the latest of the member that has most.
+ * A bounded round-robin queue of parties, and of the members in each party. A party with many items
+ * delays the others by only one item, and cannot displace them: an overflow evicts the newest item
+ * of the largest member of the largest party.
  *
  * <p>Threads: one at a time.
  */
 final class FairQueue<T> {
 
   /**
-   * Whose an item is.
+   * The owner of an item.
    *
-   * @param member of the party; the same again when it has none
-   * @param bytes what the item takes, at least 1
+   * @param member the party itself if it has no members
+   * @param bytes the item's size, at least 1
    */
   record Owner(Object party, Object member, int bytes) {}
 
   /**
-   * How much waits at most.
+   * The queue's capacity.
    *
-   * @param places for so many items there is room in any case
-   * @param bytes for more than these there is room as long as all take no more
+   * @param places the number of items that always fit
+   * @param bytes the limit on the total size when there are more items
    */
   record Room(int places, long bytes) {}
 
   private record Item<T>(T value, int bytes) {}
 
-  /** The items of somebody. */
+  /** The items of one member or group. */
   private abstract static sealed class Line<T> permits Member, Group {
     private final Object name;
     long bytes;
 
-    /** Grows with each item that is added, of whomever. */
+    /** The sequence number of the last item added, counted across all lines. */
     private long latest;
 
     Line(Object name) {
@@ -54,7 +54,7 @@ final class FairQueue<T> {
     /** Takes the item whose turn it is. */
     abstract Item<T> first();
 
-    /** Takes the latest of who has most. */
+    /** Takes the newest item of the largest member. */
     abstract Item<T> last();
   }
 
@@ -81,15 +81,15 @@ final class FairQueue<T> {
     }
   }
 
-  /** Others that take turns. */
+  /** Lines that take turns. */
   private static final class Group<T> extends Line<T> {
     private final Function<Owner, Object> naming;
     private final Function<Object, Line<T>> making;
 
-    /** Whose turn it is is the first. */
+    /** In round-robin order. */
     private final LinkedHashMap<Object, Line<T>> lines = new LinkedHashMap<>();
 
-    /** Who has most is the last; of several, who has come last. */
+    /** The largest line is last. Among equals, the one with the newest item is last. */
     private final TreeSet<Line<T>> bySize =
         new TreeSet<>(
             Comparator.<Line<T>>comparingLong(line -> line.bytes)
@@ -153,7 +153,7 @@ final class FairQueue<T> {
     this.room = room;
   }
 
-  /** Adds an item and returns those that have no place now, which may be the same. */
+  /** Adds an item, and returns the evicted items, which may include the new one. */
   List<T> add(Owner owner, T value) {
     parties.add(owner, new Item<>(value, owner.bytes), ++added);
     size++;
@@ -172,7 +172,7 @@ final class FairQueue<T> {
     return size <= room.places || bytes <= room.bytes;
   }
 
-  /** Takes the next item, or null when there is none; whose it was goes to the end. */
+  /** Takes the next item, or null if there is none. Its owner moves to the back. */
   @Nullable T poll() {
     return size == 0 ? null : taken(parties.first());
   }

@@ -9,12 +9,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user of a realm, and the user who has the passwords and keys: the same, or the namesake in a
- * single sign-on realm.
+ * A user of a realm, and the keeper of its passwords and keys. The keeper is the user itself, or
+ * the user of the same name in the single sign-on realm.
  */
 record Identity(User user, User keeper) {
 
-  /** Returns who has a name or an alias in a realm, or null. */
+  /** Finds a user by name or alias, or returns null. */
   static @Nullable Identity find(Realm realm, String name) {
     User user = realm.userByNameOrAlias(name);
     Realm sso = realm.ssoRealm();
@@ -26,11 +26,10 @@ record Identity(User user, User keeper) {
   }
 
   /**
-   * Returns the stored forms of the password that a name has where a realm's users keep theirs. Who
-   * is in the single sign-on realm and not in this one has them too: the challenges are the same in
-   * all realms, so that it shows in none whether they are one of its users.
+   * Returns the password records for a name. A user who exists only in the single sign-on realm has
+   * them too, so that challenges are the same in all realms and do not reveal membership.
    *
-   * @param identity who has the name, or null
+   * @param identity the user of that name, or null
    */
   static List<PasswordRecord> passwordsOf(Realm realm, String name, @Nullable Identity identity) {
     if (identity != null) {
@@ -41,7 +40,7 @@ record Identity(User user, User keeper) {
     return keeper == null ? List.of() : keeper.passwords();
   }
 
-  /** Returns who has a key in a realm, or null. */
+  /** Finds a user by public key, or returns null. */
   static @Nullable Identity findByKey(Realm realm, String publicKeyHex) {
     User user = realm.userByKey(publicKeyHex);
     Realm sso = realm.ssoRealm();

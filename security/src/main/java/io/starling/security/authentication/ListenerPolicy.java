@@ -19,7 +19,6 @@ public record ListenerPolicy(@Nullable Uri defaultRealm, Set<String> headers) {
   /** The policy of a listener without these settings. */
   static final ListenerPolicy NONE = new ListenerPolicy(null, Set.of());
 
-  /** Copies its arguments. */
   public ListenerPolicy {
     headers = Set.copyOf(headers);
   }

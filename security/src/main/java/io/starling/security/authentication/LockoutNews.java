@@ -6,25 +6,23 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the nodes of a cluster tell each other of logins: that somebody is locked out, or has logged
- * in.
+ * A message between nodes that reports a lock-out or a successful login.
  *
- * @param key who is locked out, or who has logged in from where
- * @param failures how many there were
- * @param length how long the lock is from now on
+ * @param key what is locked, or the user and address of the login
+ * @param failures the number of failed logins
+ * @param length the remaining time of the lock
  */
 record LockoutNews(Kind kind, Lockouts.Key key, int failures, Duration length) {
 
   private static final int BYTES = 1 + 3 * Long.BYTES + 2 * Integer.BYTES + Long.BYTES;
 
-  /** What has happened. */
   enum Kind {
     /** A login by password. */
     PASSWORD(0, null),
     USER_AND_ADDRESS_LOCKED(1, By.USER_AND_ADDRESS),
     USER_LOCKED(2, By.USER),
     ADDRESS_LOCKED(3, By.ADDRESS),
-    /** A login by something that nobody can guess. */
+    /** A login with an unguessable proof. */
     SIGNATURE(4, null);
 
     private final byte code;
@@ -76,7 +74,7 @@ record LockoutNews(Kind kind, Lockouts.Key key, int failures, Duration length) {
         .array();
   }
 
-  /** Reads news; null for what only later versions tell. */
+  /** Decodes a message; null if only later versions understand it. */
   static @Nullable LockoutNews of(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     Kind kind = bytes.length < BYTES ? null : Kind.of(in.get());

@@ -8,16 +8,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The section {@code security.lockout}: when logins are refused because too many have failed.
+ * The section {@code security.lockout}: lock-outs after too many failed logins.
  *
- * @param failuresPerUserAndAddress zero for no such lock
- * @param failuresPerUser from all addresses together; zero for no such lock
- * @param failuresPerAddress of all users together; zero for no such lock
+ * @param failuresPerUserAndAddress zero disables this lock
+ * @param failuresPerUser across all addresses; zero disables this lock
+ * @param failuresPerAddress across all users; zero disables this lock
  * @param first doubled by each further failure
  * @param longest not less than {@code first}
- * @param forget after the last failure and its lock
+ * @param forget how long counts last after the last failure and its lock
  * @param entries of each kind
- * @param trustedAddresses not locked themselves
+ * @param trustedAddresses never locked as a whole
  */
 public record LockoutSettings(
     @Key(
@@ -74,14 +74,12 @@ public record LockoutSettings(
                     + " whole, but individual users there can be.")
         List<Cidr> trustedAddresses) {
 
-  /** The defaults. */
   public static final LockoutSettings DEFAULT = Schema.defaults(LockoutSettings.class);
 
   /** No locks. */
   public static final LockoutSettings OFF =
       new LockoutSettings(0, 0, 0, Duration.ZERO, Duration.ZERO, Duration.ZERO, 1, List.of());
 
-  /** Refuses what contradicts itself. */
   public LockoutSettings {
     trustedAddresses = List.copyOf(trustedAddresses);
     if (longest.compareTo(first) < 0) {

@@ -16,26 +16,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses guesses: after some failures logins are locked for a time that doubles with each further
- * one.
+ * Slows down password guessing. After some failures, logins are locked for a time that doubles with
+ * each further failure.
  *
- * <p>Counted are a user from an address first, so that guessing from one place does not lock out a
- * user who is elsewhere; an address, whichever users it tries; and with a higher limit a user from
- * all addresses together, against guesses from many places. That last lock is what somebody may do
- * to a victim on purpose, so it does not hold where that user has logged in before. Users are
- * counted by the name that the client gave, whether or not it is somebody's: a lock tells nothing.
- * Of IPv6 addresses the first 64 bits count, since one host can have all addresses of them.
+ * <p>Failures are counted per user and address, so that guesses from one address do not lock the
+ * user out elsewhere; per address; and, with a higher limit, per user, against distributed
+ * guessing. An attacker can trigger the last lock on purpose, so it exempts addresses from which
+ * the user has logged in before. Users are counted by the claimed name, even an unknown one, so a
+ * lock does not reveal who exists. IPv6 addresses are counted by /64 network, which one host can
+ * own.
  *
- * <p>What comes during a lock does not count. A right password clears the counts of the user and
- * not those of the address: who has one account could go on with others otherwise. A key or a
- * ticket clears none: a program that logs in by one would keep the way open for guesses at the
- * password. Memory is bounded: names are kept as keyed hashes, and of too many the oldest are
- * forgotten.
+ * <p>Attempts during a lock are not counted. A correct password clears the user's counts but not
+ * the address's, or the owner of one account could keep guessing at others. A key or ticket clears
+ * nothing, or a program that uses one would keep the password open to guesses. Memory is bounded:
+ * names are kept as keyed hashes, and the oldest entries are evicted.
  *
- * <p>The nodes of a cluster tell each other of locks, and of who has logged in from where, so a
- * lock holds on all of them. Each counts the failures before a lock itself.
+ * <p>Nodes share their locks and successful logins, so a lock applies to the whole cluster. Each
+ * node counts the failures before a lock on its own.
  *
- * <p>Times are nanoseconds of one origin. Threads: safe for all.
+ * <p>Times are nanoseconds from one origin. Threads: safe for all.
  */
 public final class Lockouts {
 
@@ -43,7 +42,7 @@ public final class Lockouts {
   public enum By {
     /** A user from an address. */
     USER_AND_ADDRESS,
-    /** A user, wherever they have not logged in before. */
+    /** A user, except at addresses of earlier logins. */
     USER,
     /** An address. */
     ADDRESS;
@@ -56,7 +55,7 @@ public final class Lockouts {
 
   private static final int IPV6_NETWORK_BYTES = 8;
 
-  /** How many of those that count no longer are removed for one that is added. */
+  /** The maximum number of expired entries that each insertion removes. */
   private static final int SWEPT = 2;
 
   private final LockoutSettings settings;
@@ -64,25 +63,25 @@ public final class Lockouts {
   private final Map<By, Table> tables = new EnumMap<>(By.class);
   private long forgotten;
 
-  /** Tells other nodes. */
+  /** Sends news to the other nodes. */
   private Consumer<byte[]> others = told -> {};
 
   private Consumer<byte[]> othersSoon = told -> {};
 
-  /** Users at addresses from where they have logged in; the latest is the last. */
+  /** The user and address of each successful login, oldest first. */
   private final LinkedHashMap<Key, Boolean> known = new LinkedHashMap<>();
 
-  /** Something that is counted: 128 bits of a user, a family and 64 bits of an address, or both. */
+  /** A counter's key: a user's 128-bit hash, an address's family and 64 bits, or both. */
   record Key(long user1, long user2, int family, long network) {}
 
   /**
-   * Who tries to log in.
+   * The keys of a login attempt.
    *
-   * @param address null when it is trusted or cannot be told
+   * @param address null if it is trusted or unknown
    */
   record Who(Key userAndAddress, Key user, @Nullable Key address) {}
 
-  /** A lock that begins. */
+  /** A new lock. */
   record Lock(By by, Duration length) {}
 
   private static final class Failures {
@@ -96,7 +95,7 @@ public final class Lockouts {
     private final int limit;
     private long begun;
 
-    /** Who failed last is the last. */
+    /** Ordered by last failure, oldest first. */
     private final LinkedHashMap<Key, Failures> failures = new LinkedHashMap<>();
 
     Table(int limit) {
@@ -108,7 +107,7 @@ public final class Lockouts {
       return found != null && found.number >= limit && found.lockedUntil - now > 0;
     }
 
-    /** Counts a failure and returns how long the lock is that it begins, or null. */
+    /** Counts a failure. Returns the duration of the lock that it starts, or null. */
     @Nullable Duration count(Key key, long now) {
       if (limit == 0 || isLocked(key, now)) {
         return null;
@@ -136,7 +135,7 @@ public final class Lockouts {
       return found == null ? 0 : found.number;
     }
 
-    /** Takes a lock that another node has begun. */
+    /** Applies a lock from another node. */
     void lock(Key key, int number, Duration length, long now) {
       if (limit == 0) {
         return;
@@ -174,9 +173,9 @@ public final class Lockouts {
   }
 
   /**
-   * Counts nothing yet.
+   * Creates empty tables.
    *
-   * @param secret hides names, and keeps anybody from choosing two of the same hash
+   * @param secret hides names, and prevents chosen hash collisions
    */
   Lockouts(LockoutSettings settings, LoginSecret secret) {
     this.settings = settings;
@@ -196,16 +195,14 @@ public final class Lockouts {
 
   // ---------------------------------------------------------------------------- logins
 
-  /** Returns whether an attempt is to be refused without a look at it. */
+  /** Returns whether an attempt must be refused without checking its proof. */
   synchronized boolean isLocked(Who who, long now) {
     return table(By.USER_AND_ADDRESS).isLocked(who.userAndAddress(), now)
         || (who.address() != null && table(By.ADDRESS).isLocked(who.address(), now))
         || (table(By.USER).isLocked(who.user(), now) && !known.containsKey(who.userAndAddress()));
   }
 
-  /**
-   * Returns whether a user has logged in before from the same place, as far as that is remembered.
-   */
+  /** Returns whether an earlier login of the user from this address is on record. */
   synchronized boolean isKnown(Who who) {
     return known.containsKey(who.userAndAddress());
   }
@@ -230,7 +227,7 @@ public final class Lockouts {
     }
   }
 
-  /** Forgets the failures of a user who is let in by a password. */
+  /** Clears a user's failures after a password login. */
   synchronized void succeeded(Who who) {
     boolean hadFailed = forget(who.userAndAddress(), who.user());
     if (remember(who.userAndAddress()) || hadFailed) {
@@ -238,7 +235,7 @@ public final class Lockouts {
     }
   }
 
-  /** Remembers from where a user is let in by something that nobody can guess. */
+  /** Records the address of a login with an unguessable proof. */
   synchronized void cameIn(Who who) {
     if (remember(who.userAndAddress())) {
       othersSoon.accept(LockoutNews.login(Kind.SIGNATURE, who.userAndAddress()).bytes());
@@ -251,7 +248,7 @@ public final class Lockouts {
     return table(By.USER).failures.remove(user) != null || hadFailed;
   }
 
-  /** Returns whether it is the first login of a user from there. */
+  /** Returns whether this is the user's first login from the address. */
   private boolean remember(Key userAndAddress) {
     boolean isNew = known.remove(userAndAddress) == null;
     known.put(userAndAddress, true);
@@ -264,9 +261,8 @@ public final class Lockouts {
   // ---------------------------------------------------------------------------- other nodes
 
   /**
-   * Tells the other nodes of a cluster of locks and logins.
-   *
-   * <p>Both consumers get what the other nodes' {@link #hear} takes, and must not block.
+   * Sets the consumers that send locks and logins to the other nodes' {@link #hear}. They must not
+   * block.
    *
    * @param atOnce gets the news that begins or clears a lock
    * @param soon gets the logins that clear nothing, whose order and delay are therefore harmless
@@ -276,7 +272,7 @@ public final class Lockouts {
     othersSoon = soon;
   }
 
-  /** Takes what another node has told. */
+  /** Applies another node's news. */
   public synchronized void hear(byte[] told, long now) {
     LockoutNews news = LockoutNews.of(told);
     if (news == null) {
@@ -309,12 +305,12 @@ public final class Lockouts {
     return table(by).begun;
   }
 
-  /** For how many failures are remembered. */
+  /** Returns the number of failure counters. */
   public synchronized int size() {
     return tables.values().stream().mapToInt(table -> table.failures.size()).sum();
   }
 
-  /** Returns how many were forgotten before their time because there were too many. */
+  /** Returns how many counters were evicted from a full table. */
   public synchronized long forgotten() {
     return forgotten;
   }
@@ -322,7 +318,7 @@ public final class Lockouts {
   // ---------------------------------------------------------------------------- who
 
   /**
-   * Says who tries to log in.
+   * Returns the keys of a login attempt.
    *
    * @param name as the client gave it
    */

@@ -38,7 +38,7 @@ public final class LoginCounters {
     upgraded.increment();
   }
 
-  /** Returns how many passwords have got better stored forms. */
+  /** Returns the number of password record upgrades. */
   public long upgrades() {
     return upgraded.sum();
   }

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Tells the operator which logins were refused and why, which clients are not told, and what is
- * locked. Clients can make it write, so it writes at most {@value #PER_SECOND} lines per second.
+ * Logs lock-outs and refused logins, with the reasons that clients do not see. Clients can trigger
+ * these lines, so they are limited to {@value #PER_SECOND} per second.
  *
  * <p>Threads: safe for all.
  */
@@ -27,7 +27,7 @@ final class LoginLog {
   /** A reason may name what is missing for each of a realm's methods. */
   private static final int REASON_LENGTH = 2_000;
 
-  /** What begins another line, or steers a terminal. */
+  /** Line breaks and terminal control characters. */
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\u2028\u2029]");
 
   private final LongSupplier nanoTime;
@@ -119,7 +119,7 @@ final class LoginLog {
     return true;
   }
 
-  /** Returns what a client chose, cut short and without what would begin another line. */
+  /** Truncates a client's string, and replaces its control characters. */
   static @Nullable String printable(@Nullable String text) {
     return text == null ? null : printable(text, NAME_LENGTH);
   }

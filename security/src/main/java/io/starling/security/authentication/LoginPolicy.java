@@ -32,14 +32,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of a claim: who is let in, as whom and with which roles, and what the others hear.
- * Keeps the counts, the locks and the log.
+ * Decides the outcome of a claim: the identity and roles of an accepted client, or the error for a
+ * refused one. Updates the counters, lock-outs and log.
  *
  * <p>Threads: safe for all.
  */
 final class LoginPolicy {
 
-  /** Who vouches for the identity of sessions. */
+  /** The {@code authprovider} of sessions. */
   static final String PROVIDER = "starling";
 
   private static final String ANONYMOUS = "anonymous";
@@ -59,10 +59,10 @@ final class LoginPolicy {
   private final RightsCache rights = new RightsCache();
 
   /**
-   * Makes a policy.
+   * Creates a policy.
    *
-   * @param passwordUpgrades null when stored forms of passwords stay as they are
-   * @param nanoTime tells the time for locks, of any origin
+   * @param passwordUpgrades null if password records are never upgraded
+   * @param nanoTime the monotonic clock for lock-outs
    */
   LoginPolicy(
       SecurityDirectory directory,
@@ -101,9 +101,7 @@ final class LoginPolicy {
     return decoys;
   }
 
-  /**
-   * Returns why somebody may not come in by a claim that may well be right, or null when they may.
-   */
+  /** Returns why a user may not log in even with a correct proof, or null. */
   static @Nullable String whyNot(Claim claim, Realm realm, Identity identity) {
     if (!identity.isEnabled()) {
       return "the user is disabled";
@@ -124,13 +122,13 @@ final class LoginPolicy {
         claim.attempt(), claim.method(), Refusal.LOCKED, "too many logins have failed recently");
   }
 
-  /** The claim cannot be judged just now: the client is to come again by itself. */
+  /** Makes the client retry, because the claim cannot be checked now. */
   Step postponed(Claim claim, Refusal refusal, String why) {
     refuse(claim.attempt(), claim.method(), refusal, why);
     return new Postpone();
   }
 
-  /** It could not be found out whether the claim is right, and will not be later. */
+  /** Refuses a claim that could not be checked, where a retry would not help. */
   Step mishap(Claim claim, String why) {
     return refuse(claim.attempt(), claim.method(), Refusal.AUTHENTICATOR_FAILED, why);
   }
@@ -182,7 +180,7 @@ final class LoginPolicy {
         : problem + "whose authmethods or sources do not admit this login";
   }
 
-  /** Lets in whom a procedure of a client vouches for. */
+  /** Accepts a client that a dynamic authenticator has admitted. */
   Step admitted(Claim claim, DynamicDecision.Admitted admitted, Proof proof) {
     Compatibility compatibility = claim.realm().compatibility();
     String asked = claim.attempt().hello().authrole();
@@ -216,7 +214,7 @@ final class LoginPolicy {
         realm.equals(claim.realm().uri()) ? null : realm);
   }
 
-  /** Lets in an anonymous client, with the role that its source assigns. */
+  /** Accepts an anonymous client, with the role that its source assigns. */
   Step anonymous(Claim claim) {
     String role = Objects.requireNonNullElse(claim.defaultRole(), ANONYMOUS);
     String asked = claim.attempt().hello().authrole();
@@ -278,14 +276,14 @@ final class LoginPolicy {
   }
 
   /**
-   * A proof that was right once: what does not count as a failure, or clients that come again by
-   * themselves would lock their users out.
+   * Refuses a proof that was once valid. This is not counted as a failure, or clients that
+   * reconnect automatically would lock their users out.
    */
   Step outdated(Claim claim, String why) {
     return refuse(claim.attempt(), claim.method(), Refusal.OUTDATED, why);
   }
 
-  /** Lets the client of a claim in, if the proven user may come in now. */
+  /** Accepts a client with a correct proof, if its user may still log in. */
   Step proven(Claim claim, Proof proof) {
     Identity proven = claim.identity();
     Realm realm = directory.realm(claim.realm().uri());
@@ -332,7 +330,7 @@ final class LoginPolicy {
         proof.expires());
   }
 
-  /** Lets somebody in who is no user, with the groups of the realm that an issuer vouches for. */
+  /** Accepts a client without an account, with the realm's groups that an issuer vouches for. */
   Step vouched(Claim claim, Set<String> groups, Proof proof) {
     Realm realm = claim.realm();
     Set<String> found = new TreeSet<>(groups);
@@ -369,7 +367,7 @@ final class LoginPolicy {
     return then.equals(now) || (passwordUpgrades != null && passwordUpgrades.isUpgrade(then, now));
   }
 
-  /** A client was let in by a password in clear. */
+  /** Considers a record upgrade after a login with a plain password. */
   void seen(Claim claim, String password) {
     Identity identity = claim.identity();
     if (passwordUpgrades != null && identity != null) {
@@ -392,9 +390,9 @@ final class LoginPolicy {
   }
 
   /**
-   * Refuses a client, counts and logs it.
+   * Refuses a login, and counts and logs it.
    *
-   * @param why for the operator; clients are told no more than the kind
+   * @param why for the operator; the client sees only the kind of refusal
    */
   Step refuse(Attempt attempt, @Nullable AuthMethod method, Refusal refusal, String why) {
     counters.refused(refusal);

@@ -10,17 +10,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that judge proofs of one kind: see {@link FairPool}. Users come first at addresses
- * where they have logged in before; all others take turns by address, and there by user.
+ * A {@link FairPool} that checks proofs of one kind. Users have priority at addresses from which
+ * they have logged in before. All others take turns by address, and then by user.
  *
- * <p>After a restart all clients come at once, and are to wait rather than to be sent away. So the
- * queue is bounded by the memory that it takes, and who does not wait any longer costs nothing.
+ * <p>After a restart, all clients connect at once, and should wait rather than be refused. The
+ * queue is therefore bounded by memory, and a client that has left costs nothing.
  *
  * <p>Threads: safe for all.
  */
 final class LoginPool implements AutoCloseable {
 
-  /** The party of what is done for nobody who waits. */
+  /** The party of background work. */
   private static final Object NOBODY = new Object();
 
   /** Logins of up to this size are limited only by their number. */
@@ -44,29 +44,29 @@ final class LoginPool implements AutoCloseable {
   }
 
   /**
-   * Makes a pool for what keeps a processor busy.
+   * Creates a pool for CPU-bound checks.
    *
    * @param name of the threads
-   * @param threads how many judge at a time, at least 1
-   * @param room for logins that wait, of those who are known, and as much for the others
-   * @param limit the key of the configuration that sets the places
+   * @param threads the number of concurrent checks, at least 1
+   * @param room the capacity of each queue, for known users and for the others
+   * @param limit the configuration key that sets the capacity
    */
   static LoginPool computing(String name, int threads, Room room, String limit) {
     return new LoginPool(
         Thread.ofPlatform().name(name + "-", 0).daemon().factory(), threads, room, limit);
   }
 
-  /** Makes a pool for what waits for others, of whom so many are asked at a time. */
+  /** Creates a pool for checks that wait for another service, {@code atOnce} at a time. */
   static LoginPool asking(String name, int atOnce, Room room, String limit) {
     return new LoginPool(Thread.ofVirtual().name(name + "-", 0).factory(), atOnce, room, limit);
   }
 
   /**
-   * Judges a claim when its turn comes, unless a lock has begun by then or nobody waits for it any
-   * more. When there is no room, the client is to come again.
+   * Queues the check of a claim. The check is skipped if a lock-out begins or the client leaves
+   * first. If the queue is full, the client must retry.
    *
    * @param proof what the client has sent
-   * @param work tells {@code then} what it has found
+   * @param work passes its result to {@code then}
    */
   void judge(Claim claim, String proof, Consumer<Step> then, Runnable work) {
     if (claim.isLocked()) {
@@ -105,7 +105,7 @@ final class LoginPool implements AutoCloseable {
     }
   }
 
-  /** What a place in the queue holds, with the client's whole connection, while that waits. */
+  /** A queued login, which keeps the client's whole connection in memory. */
   private record Login(Claim claim, Consumer<Step> then, Runnable work) {
 
     void judge() {
@@ -122,7 +122,7 @@ final class LoginPool implements AutoCloseable {
     }
   }
 
-  /** Runs something for which nobody waits, or not, when there is too much to do. */
+  /** Runs background work, or drops it if the queue is full. */
   void tidy(Runnable work) {
     pool.run(false, NOBODY, work, () -> {});
   }
@@ -137,7 +137,7 @@ final class LoginPool implements AutoCloseable {
     return pool.present();
   }
 
-  /** Ends the threads; what waits is not done. */
+  /** Stops the threads, and drops the queued logins. */
   @Override
   public void close() {
     pool.close();

@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What users who do not exist are made from, and what locks are named by. With another secret the
- * salts of those users would change, which those of others never do. So it stays from start to
- * start, and all nodes that know the same users have the same.
+ * The secret from which decoys and lock-out keys are derived. A new secret would change the salts
+ * of decoys, but not of real users. It therefore survives restarts, and is the same on all nodes
+ * that share their users.
  *
  * <p>Threads: safe for all.
  */
 public final class LoginSecret {
 
-  /** How many bytes it has at least. */
+  /** The minimum length. */
   public static final int BYTES = 32;
 
-  /** What it is in a {@link SecretStore}. */
+  /** Its kind in a {@link SecretStore}. */
   public static final String KIND = "login_secret";
 
   private static final Uri NO_REALM = Uri.of("");
@@ -45,7 +45,7 @@ public final class LoginSecret {
   }
 
   /**
-   * Makes one of bytes that nobody knows.
+   * Wraps secret bytes.
    *
    * @param secret at least {@value #BYTES} bytes
    */
@@ -54,9 +54,9 @@ public final class LoginSecret {
   }
 
   /**
-   * Returns the one that is kept. A node that comes to others takes theirs.
+   * Returns the stored secret. A node that joins a cluster adopts the cluster's.
    *
-   * @param made what is kept when there is none yet
+   * @param made supplies the secret if none is stored
    */
   public static LoginSecret in(SecretStore secrets, Supplier<byte[]> made) {
     LoginSecret secret = following(secrets);
@@ -126,7 +126,7 @@ public final class LoginSecret {
     }
   }
 
-  /** Returns 32 bytes that follow from a text, and that nobody else can make. */
+  /** Returns the 32-byte HMAC-SHA256 of a string. */
   public byte[] hmac(String text) {
     return Hashes.hmacSha256(key, text);
   }

@@ -5,12 +5,12 @@ import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.ticket.Tickets;
 
 /**
- * What logins work with besides the directory.
+ * The dependencies of logins, other than the directory.
  *
- * @param recordUpgrade takes better stored forms of passwords
- * @param tickets what clients may log in with as well
- * @param issuers where the keys of others come from, whose tokens realms trust
- * @param revoked access tokens that have ended early
+ * @param recordUpgrade stores upgraded password records
+ * @param tickets verifies login tickets
+ * @param issuers supplies the keys of trusted token issuers
+ * @param revoked the revoked access tokens
  */
 public record LoginServices(
     RecordUpgrade recordUpgrade, Tickets tickets, Issuers issuers, RevokedTokens revoked) {}

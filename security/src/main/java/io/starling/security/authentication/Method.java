@@ -11,18 +11,17 @@ import java.util.function.Consumer;
 interface Method {
 
   /**
-   * Returns whether HELLO has what the method needs; another method that the client offers is tried
-   * otherwise. It must not depend on who the user is or what they have: see {@link
-   * RealmAuthenticator}.
+   * Returns whether HELLO has what the method needs. If not, the client's next method is tried. The
+   * result must not depend on the user or its credentials: see {@link RealmAuthenticator}.
    */
   default boolean fits(Claim claim) {
     return true;
   }
 
   /**
-   * Examines a claim.
+   * Starts to verify a claim.
    *
-   * @param next takes the one next step, at once or later
+   * @param next is called once, immediately or later
    */
   void begin(Claim claim, Consumer<Step> next);
 }

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets parts of the node itself join realms without a proof, to serve procedures there. They are
- * known by where they come from, which no connection from outside can have.
+ * Lets parts of the node join realms without a proof, to serve procedures there. They are
+ * recognized by an origin that no external connection can have.
  *
  * <p>Threads: safe for all.
  */
@@ -41,7 +41,7 @@ public final class NodeLogins {
 
   private static final String ENDPOINT = "endpoint";
 
-  /** Equal to nothing but itself, and so is the origin that has it. */
+  /** Equal only to itself, which makes the origin unique. */
   private static final class Own implements ChannelBindings {
 
     @Override
@@ -53,10 +53,10 @@ public final class NodeLogins {
   private final Origin origin =
       new Origin(NAME, "local", null, Set.of(), true, null, Map.of(), new Own());
 
-  /** Makes an origin that no other has. */
+  /** Creates a unique origin. */
   public NodeLogins() {}
 
-  /** Returns where the parts of the node come from. */
+  /** Returns the origin of the node's own sessions. */
   public Origin origin() {
     return origin;
   }
@@ -104,7 +104,7 @@ public final class NodeLogins {
     return authmethod.equals(NAME);
   }
 
-  /** Lets an authenticator judge all others. */
+  /** Returns an authenticator that accepts the node's own sessions, and delegates all others. */
   public Authenticator guard(Authenticator others) {
     return new Authenticator() {
       @Override

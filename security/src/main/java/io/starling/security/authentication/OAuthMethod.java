@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code oauth2}: the client sends a signed token of the realm's own, or of an issuer that the
- * realm trusts. It need not name itself; if it does, that must be whom the token speaks of. Who is
- * no user of the realm gets in with the groups that the issuer's claims lead to.
+ * {@code oauth2}: the client sends a token signed by the realm or by a trusted issuer. The authid
+ * is optional, but must match the token. A client without an account gets the groups that the
+ * issuer's claims map to.
  */
 final class OAuthMethod implements Method {
 
@@ -22,9 +22,9 @@ final class OAuthMethod implements Method {
   private final LoginPool issuers;
 
   /**
-   * Makes the method.
+   * Creates the method.
    *
-   * @param pool judges signatures
+   * @param pool verifies signatures
    * @param issuers waits for the keys of issuers
    */
   OAuthMethod(LoginPool pool, LoginPool issuers, AccessTokens tokens) {
@@ -43,7 +43,7 @@ final class OAuthMethod implements Method {
                 pool.judge(claim, token, then, () -> judgeAtOnce(claim, token, then))));
   }
 
-  /** A token whose keys have to be fetched waits apart, so that it holds nobody else up. */
+  /** A token whose keys must be fetched waits in a separate pool, so that it blocks no others. */
   private void judgeAtOnce(Claim claim, String token, Consumer<Step> then) {
     AccessTokens.@Nullable Bearer bearer;
     try {

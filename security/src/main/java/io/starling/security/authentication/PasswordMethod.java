@@ -9,10 +9,10 @@ import io.starling.wamp.auth.DeviceSecret;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** {@code password}: the client sends the password itself. Part of {@code ticket}, too. */
+/** {@code password}: the client sends the plain password. {@code ticket} also uses this class. */
 final class PasswordMethod implements Method {
 
-  /** Longer is no password; deriving a key from megabytes takes long. */
+  /** Longer passwords are refused, because hashing megabytes is slow. */
   private static final int LENGTH_MAX = 4096;
 
   private final LoginPool pool;

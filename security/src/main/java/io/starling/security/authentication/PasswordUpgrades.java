@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes stored forms of passwords better when the password itself is seen: behind the answer, with
- * the threads that check passwords, and not at all when these have too much to do.
+ * Upgrades password records after a login with the plain password. The upgrade runs after the
+ * response, on the hashing threads, and is skipped if they are overloaded.
  *
  * <p>Threads: safe for all.
  */
@@ -22,7 +22,7 @@ final class PasswordUpgrades {
 
   private static final Logger LOG = LoggerFactory.getLogger(PasswordUpgrades.class);
 
-  /** More upgrades than clients can have begun logins before. */
+  /** More than the upgrades that can happen during one login. */
   private static final int REMEMBERED = 1_000;
 
   private final SecurityDirectory directory;
@@ -31,7 +31,7 @@ final class PasswordUpgrades {
   private final LoginPool pool;
   private final LoginCounters counters;
 
-  /** New forms by those that they took the place of, the latest last. */
+  /** Maps replaced records to their upgrades, oldest first. */
   private final SequencedMap<List<PasswordRecord>, List<PasswordRecord>> latest =
       new LinkedHashMap<>();
 
@@ -49,8 +49,8 @@ final class PasswordUpgrades {
   }
 
   /**
-   * Returns whether stored forms are other ones of the same password: who was asked for a proof
-   * before an upgrade has proven the same behind it.
+   * Returns whether {@code now} is an upgrade of {@code then}. A proof that was requested before an
+   * upgrade is still valid after it.
    */
   synchronized boolean isUpgrade(List<PasswordRecord> then, List<PasswordRecord> now) {
     return now.equals(latest.get(then));
@@ -64,9 +64,9 @@ final class PasswordUpgrades {
   }
 
   /**
-   * Improves stored forms if they could be.
+   * Queues an upgrade if the records need one.
    *
-   * @param password the right one
+   * @param password the verified password
    */
   void consider(Realm realm, Identity identity, String password) {
     if (improvement.isNeeded(identity.passwords(), realm.effectiveMethods())) {
@@ -81,11 +81,11 @@ final class PasswordUpgrades {
     Realm keeping = directory.realm(keeper);
     User now = keeping == null ? null : keeping.user(username);
     if (now == null || !now.passwords().equals(stored)) {
-      return; // Another login of theirs was faster, or the password was changed.
+      return; // Another login was faster, or the password was changed.
     }
     List<PasswordRecord> improved = improvement.of(password, stored, realm.effectiveMethods());
     if (improved.equals(stored)) {
-      return; // It cannot be expressed in the form that is missing.
+      return; // The password cannot be stored in the missing form.
     }
     remember(stored, improved);
     try {

@@ -6,10 +6,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client has proven its identity with.
+ * The credential with which a client has proven its identity.
  *
- * @param authextra what WELCOME shall tell
- * @param credential its name, if it can end before the session does
+ * @param authextra added to WELCOME
+ * @param credential its id, if it can end before the session does
  * @param expires when the session has to end; null for never
  * @param roles the only groups that a stored user's session can have; empty for no limit
  */
@@ -19,14 +19,14 @@ record Proof(
     @Nullable Instant expires,
     Set<String> roles) {
 
-  /** Something that does not end, such as a password. */
+  /** A credential that never expires, such as a password. */
   static final Proof LASTING = new Proof(Map.of(), null, null, Set.of());
 
   static Proof with(Map<String, Object> authextra) {
     return new Proof(authextra, null, null, Set.of());
   }
 
-  /** Something that has a name, and does not take the session along when it ends. */
+  /** A named credential whose expiry does not end the session. */
   static Proof by(String credential) {
     return new Proof(Map.of(), credential, null, Set.of());
   }

@@ -30,47 +30,43 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who a client is by the users and sources of the realm that it wants to join.
+ * Authenticates a client against the users and sources of the realm that it wants to join.
  *
- * <p>A method is taken when the client offers it, the realm has it among its {@code authmethods},
- * and a source of the realm admits it for somebody from the client's address. The client's order
- * counts. A realm whose security is off lets everybody in as anonymous.
+ * <p>It uses the client's first method that is among the realm's {@code authmethods}, and that a
+ * source admits for some user at the client's address. A realm with security disabled accepts every
+ * client as anonymous.
  *
- * <h2>Who exists is not told</h2>
+ * <h2>Preventing user enumeration</h2>
  *
- * <p>What a client is asked, how, and what that costs is decided without a look at the user, so it
- * cannot depend on whether the user exists, is disabled, or has a password, a key or a source of
- * their own:
+ * <p>The method, the challenge and the time taken do not reveal whether the user exists, is
+ * disabled, or has a password, a key or its own source:
  *
  * <ul>
- *   <li>the method depends on HELLO, the realm's methods, and the sources for the address. A source
- *       for one user brings its method into play for all names: who is not admitted by it fails at
- *       the end as with a wrong secret. So a client that offers a method first that its user has
- *       nothing for is refused, although a later one would have served: trying the user's methods
- *       instead (as Bondy does) tells any passer-by which names have keys. {@code trust} alone goes
- *       on to the next method; it asks for nothing, so it tells who exists in any case;
- *   <li>stored forms of passwords are made up for who has none, alike those of others: {@link
- *       Decoys};
- *   <li>whether the user may come in at all is looked at behind the proof, and any failure has the
- *       one answer {@code wamp.error.authentication_denied}. The log tells the operator what it
- *       was.
+ *   <li>The method depends on HELLO, the realm's methods, and the sources for the address. A source
+ *       for one user enables its method for all names, and other users then fail as with a wrong
+ *       secret. A client is thus refused if its user has no credentials for the first method, even
+ *       if a later one would work. Trying the user's own methods, as Bondy does, would reveal which
+ *       names have keys. Only {@code trust} falls through to the next method, because it has no
+ *       challenge and reveals who exists anyway.
+ *   <li>A name without a password gets a fake record that resembles real ones: see {@link Decoys}.
+ *   <li>Whether the user may log in is checked after the proof, and every failure returns {@code
+ *       wamp.error.authentication_denied}. The log has the real reason.
  * </ul>
  *
- * <p>What remains: a salt is the user's own, so an alias, which shows the same salt as the name,
- * tells who guesses both that they are one; salts that are not written in Base64 are not imitated;
- * and a user's salt changes with the password.
+ * <p>Remaining leaks: an alias shows the same salt as its user's name, which links the two; salts
+ * that are not Base64 are not imitated; and a user's salt changes with the password.
  *
- * <p>A realm may leave methods to a procedure of a client instead of its users: {@link
- * DynamicAuthenticator}. Sources and locks count for these logins, too.
+ * <p>A realm can delegate methods to a {@link DynamicAuthenticator}. Sources and lock-outs still
+ * apply to those logins.
  *
- * <p>Guesses are slowed down by {@link Lockouts}; during a lock the right secret gets the answer
- * that a wrong one does. What is signed cannot be guessed, so no lock holds for it.
+ * <p>{@link Lockouts} slows down guessing. During a lock, correct and wrong secrets get the same
+ * response. Signatures cannot be guessed, so they are exempt.
  *
  * <p>Threads: safe for all.
  */
 public final class RealmAuthenticator implements Authenticator, AutoCloseable {
 
-  /** How many logins procedures of clients decide on at a time; more wait. */
+  /** The limit of concurrent calls to dynamic authenticators. Further logins wait. */
   static final int ASKED_AT_ONCE = 1_000;
 
   private final SecurityDirectory directory;
@@ -89,12 +85,12 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
   private volatile Map<String, ListenerPolicy> listeners = Map.of();
 
   /**
-   * Makes an authenticator, which is to be closed.
+   * Creates an authenticator, which must be closed.
    *
-   * @param clock tells the time in challenges
-   * @param secret what users who do not exist are made from
-   * @param loginServices what else logins work with
-   * @param nanoTime tells the time for locks, of any origin
+   * @param clock for the timestamps in challenges
+   * @param secret the seed of decoys
+   * @param loginServices further dependencies
+   * @param nanoTime the monotonic clock for lock-outs
    */
   public RealmAuthenticator(
       SecurityDirectory directory,
@@ -180,7 +176,6 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
                 tickets.revoked().resets())));
   }
 
-  /** The counts of logins. */
   public LoginCounters counters() {
     return policy.counters();
   }
@@ -190,13 +185,13 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
     return refused;
   }
 
-  /** Drops all that logins have left of a deleted realm. */
+  /** Drops the refused logins and decoy data of a deleted realm. */
   public void removeRealm(Uri realm) {
     refused.removeRealm(realm);
     decoys.removeRealm(realm);
   }
 
-  /** Says how procedures are called that decide on logins; before, they refuse everybody. */
+  /** Sets the caller of dynamic authenticators. Until then, their logins are refused. */
   public void callBy(ProcedureCaller router) {
     dynamic.callBy(router);
   }
@@ -225,12 +220,11 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
     policy.log().reportTo(events);
   }
 
-  /** Returns how many logins wait for a procedure of a client that decides. */
+  /** Returns how many logins wait for a dynamic authenticator. */
   public int waitingForProcedures() {
     return procedures.present();
   }
 
-  /** Returns the locks of users and addresses. */
   public Lockouts lockouts() {
     return policy.lockouts();
   }
@@ -245,7 +239,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
     return signatures.waiting();
   }
 
-  /** Ends the threads; logins that wait are not answered. */
+  /** Stops the threads. Queued logins get no response. */
   @Override
   public void close() {
     passwords.close();
@@ -344,7 +338,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
                         : step));
   }
 
-  /** A lock may have begun when the client answers: it can begin any number of attempts at once. */
+  /** Checks the lock-out again at the answer, because a client can start many attempts at once. */
   private Challenge guarded(Claim claim, Challenge challenge) {
     return new Challenge(
         challenge.method(),
@@ -372,9 +366,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
     return true;
   }
 
-  /**
-   * Returns whether a page of a stranger asks for what needs no proof, but that the user is here.
-   */
+  /** Returns whether an untrusted web page requests a method that relies only on the address. */
   private static boolean isLured(AuthMethod method, Attempt attempt, List<String> whyNot) {
     boolean needsNoProof = method == AuthMethod.ANONYMOUS || method == AuthMethod.TRUST;
     String lured = needsNoProof ? Admission.lured(attempt.origin()) : null;
@@ -442,7 +434,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
       return new Claim(policy, attempt, realm, method, address, claimed, identity);
     }
     if (method == AuthMethod.COOKIE || (authid == null && method == AuthMethod.OAUTH2)) {
-      // Who it is comes with the proof; until then failures are counted for the address.
+      // The proof names the user. Until then, failures are counted for the address.
       return new Claim(
           policy, attempt, realm, method, address, method + "@" + Admission.text(address), null);
     }
@@ -481,7 +473,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
     cookies.loggedOut(realm, principal);
     String id = principal.credential();
     if (id != null && principal.authmethod().equals(AuthMethod.TICKET.wireName())) {
-      // It waits until that is kept, which an event loop must not.
+      // This blocks until the revocation is stored, so it cannot run on an event loop.
       Thread.startVirtualThread(() -> tickets.logOut(realm, principal.authid(), id));
     }
   }

@@ -5,21 +5,19 @@ import io.starling.wamp.uri.Uri;
 import java.util.List;
 
 /**
- * Takes better stored forms of a password that a user has just logged in with: the port between
- * logins and what keeps users.
+ * The port through which a login stores upgraded password records.
  *
- * <p>Threads: called on a thread that may wait, one of those that derive keys.
+ * <p>Threads: called on a hashing thread, which may block.
  */
 @FunctionalInterface
 public interface RecordUpgrade {
 
   /**
-   * Replaces the stored forms of a user's password, unless they are others than expected by now:
-   * then the password was changed, or somebody else was faster.
+   * Replaces a user's password records, unless a password change or another upgrade came first.
    *
-   * @param realm the realm that keeps them
-   * @param expected what was there when the user logged in
-   * @param improved forms of the same password
+   * @param realm the realm that stores them
+   * @param expected the records at the time of the login
+   * @param improved new records of the same password
    * @return whether they were replaced
    */
   boolean replace(

@@ -6,19 +6,19 @@ import java.util.Locale;
 public enum Refusal {
   /** The realm takes no connections. */
   REALM_CLOSED,
-  /** No method that the client offers is one of the realm, or no source admits it. */
+  /** The realm or its sources allow none of the offered methods. */
   NO_METHOD,
   /** There is no such user, the user is disabled, or the proof is wrong. */
   DENIED,
-  /** The token was good once, or will be, and is not now. */
+  /** The token is no longer valid, or not yet. */
   OUTDATED,
   /** The user may not have the role that the client asks for. */
   NO_ROLE,
-  /** More logins wait for their passwords to be checked than may. */
+  /** The login queue is full. */
   BUSY,
   /** Too many logins of the user, or from the address, have failed lately. */
   LOCKED,
-  /** The procedure that decides on logins was not there, took too long or returned nonsense. */
+  /** The dynamic authenticator was unavailable, timed out or returned an invalid result. */
   AUTHENTICATOR_FAILED;
 
   /** Returns the value of the metric's label. */

@@ -8,17 +8,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the last logins that were refused, for administrators. Those that failed in the same
- * way are one entry, so that a client that comes again and again does not have others forgotten.
+ * Keeps the latest refused logins for administrators. Identical failures share one entry, so that a
+ * retrying client does not evict the others.
  *
  * <p>Threads: safe for all.
  */
 public final class RefusedLogins {
 
   /**
-   * Whose login failed in which way. What the client chose is cut short.
+   * Identifies a failure. Strings from the client are truncated.
    *
-   * @param method null when it failed before one was chosen
+   * @param method null if the login failed before one was chosen
    * @param why for the operator
    */
   record Kind(
@@ -34,7 +34,7 @@ public final class RefusedLogins {
   private final int keptMax;
   private final InstantSource clock;
 
-  /** The latest is the last. */
+  /** Oldest first. */
   private final LinkedHashMap<Kind, Count> kept = new LinkedHashMap<>();
 
   RefusedLogins(int keptMax, InstantSource clock) {
@@ -55,7 +55,7 @@ public final class RefusedLogins {
     kept.keySet().removeIf(kind -> kind.realm.equals(realm.text()));
   }
 
-  /** Returns them as administrators are told, the latest first. */
+  /** Returns the entries as administrators see them, newest first. */
   public synchronized List<Map<String, @Nullable Object>> views() {
     return kept.reversed().entrySet().stream()
         .map(entry -> view(entry.getKey(), entry.getValue()))

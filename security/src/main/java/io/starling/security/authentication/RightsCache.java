@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives all sessions of the same principal the same {@link Principal.Rights}, under which the
- * router remembers decisions. Rights that no session has any more are forgotten.
+ * Interns {@link Principal.Rights}, so that sessions of the same principal share the router's
+ * cached decisions. Rights that no session uses are garbage collected.
  *
  * <p>Threads: safe for all.
  */
@@ -40,7 +40,7 @@ final class RightsCache {
     return of(new Key(realm, subject, Copies.ofSet(roles), false));
   }
 
-  /** Returns the rights of somebody who is no user of the realm, with these groups of it. */
+  /** Returns the rights of a client that has these groups, but no account in the realm. */
   Principal.Rights ofVouched(Uri realm, String subject, Set<String> groups) {
     return of(new Key(realm, subject, Copies.ofSet(groups), true));
   }

@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The roles of a session: the groups of its user, or the one group that the client asked for.
  *
- * @param name the {@code authrole} that peers are told
- * @param groups the groups that count, or {@link #ALL} alone for all that the user has at the time
- *     of each question
+ * @param name the {@code authrole} that peers see
+ * @param groups the effective groups, or only {@link #ALL} for the user's groups at the time of
+ *     each decision
  */
 public record Roles(String name, Set<String> groups) {
 
   /** Stands for all groups of a user, also in {@code authrole} of HELLO. */
   static final String ALL = "all";
 
-  /** What Bondy calls it. */
+  /** Includes Bondy's name for it. */
   private static final Set<String> NAMES_OF_ALL = Set.of(ALL, "default", "");
 
-  /** What peers are told of a user in no group; Bondy tells the same. */
+  /** The authrole of a user without groups, as in Bondy. */
   private static final String NONE = "undefined";
 
   /** Returns whether a name asks for no role in particular. */

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code wamp-scram} (WAMP, "Salted Challenge Response Authentication Mechanism"), bound to the
- * client's connection if it wants that: then nobody can have handed the proof on. The client learns
- * from {@code authextra.verifier} of WELCOME that the router knows its password.
+ * {@code wamp-scram} (WAMP, "Salted Challenge Response Authentication Mechanism"). Optional channel
+ * binding prevents a relayed proof. {@code authextra.verifier} in WELCOME proves to the client that
+ * the router knows its password.
  */
 final class ScramMethod implements Method {
 
@@ -54,7 +54,7 @@ final class ScramMethod implements Method {
             (proof, extra, then) -> then.accept(judge(claim, password, exchange, proof, extra))));
   }
 
-  /** Returns the binding that the client wants, if its connection has that. */
+  /** Returns the requested channel binding, if the connection supports it. */
   private static @Nullable ChannelBinding binding(Claim claim) {
     return claim.attempt().hello().authExtra().get("channel_binding") instanceof String type
         ? claim.attempt().origin().bindings().of(type)

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ticket} (WAMP, "Ticket-based Authentication"): the client sends a ticket that its user has
- * issued, or, where that is wanted, the user's password. A ticket that another node has issued just
- * now has half a second to become known here.
+ * issued or, if enabled, the user's password. A ticket that another node has just issued gets half
+ * a second to replicate to this node.
  */
 final class TicketMethod implements Method {
 
-  /** After which milliseconds a ticket is looked for again that may become known. */
+  /** The retry delays, in milliseconds, for a ticket that may still be replicating. */
   private static final List<Integer> AGAIN = List.of(50, 450);
 
   private final LoginPool pool;
@@ -29,10 +29,10 @@ final class TicketMethod implements Method {
   private final @Nullable PasswordMethod passwords;
 
   /**
-   * Makes the method.
+   * Creates the method.
    *
-   * @param pool judges signatures
-   * @param passwords judges what is no ticket; null when only tickets are taken
+   * @param pool verifies signatures
+   * @param passwords checks secrets that are not tickets; null to accept only tickets
    */
   TicketMethod(LoginPool pool, Tickets tickets, @Nullable PasswordMethod passwords) {
     this.pool = pool;

@@ -14,15 +14,15 @@ import org.bouncycastle.asn1.x500.style.IETFUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code tls}: the client has shown a certificate when it connected, by an authority that the
- * listener trusts. The common name of its subject is the user's name or one of their aliases. If no
- * user has that name, the client's source can admit it with a group instead.
+ * {@code tls}: the client has presented a certificate from an authority that the listener trusts.
+ * Its common name is the user's name or alias. If no user has that name, the client's source can
+ * admit it with a group instead.
  */
 final class TlsMethod implements Method {
 
   /**
-   * Returns the common name in the certificate of a client, or null when it has shown none, or one
-   * without exactly one name.
+   * Returns the common name of the client's certificate, or null if there is no certificate or not
+   * exactly one name.
    */
   static @Nullable String nameIn(Attempt attempt) {
     String subject = attempt.origin().certificate();

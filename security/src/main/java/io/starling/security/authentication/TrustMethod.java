@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * {@code trust}: a source says that those who come from there are who they claim to be. Being let
- * in tells that one exists anyway, so whoever is not goes on to the next method.
+ * {@code trust}: clients that match a source need no proof. Success reveals that the user exists
+ * anyway, so a client that is not admitted falls through to its next method.
  */
 final class TrustMethod implements Method {
 

@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * {@code wampcra} (WAMP, "Challenge Response Authentication"), salted: the key is the Base64 text
- * of the key derived from the password. Secrets that a procedure of a client gives may come without
- * a salt; then they are the key.
+ * Salted {@code wampcra} (WAMP, "Challenge Response Authentication"): the signing key is the Base64
+ * string of the key derived from the password. An unsalted secret from a dynamic authenticator is
+ * itself the key.
  */
 final class WampCraMethod implements Method {
 
@@ -56,7 +56,7 @@ final class WampCraMethod implements Method {
                         : claim.disproven("wrong signature"))));
   }
 
-  /** Returns what the client signs; it says nothing that the client does not know already. */
+  /** Returns the challenge to sign, which reveals nothing new to the client. */
   private String text(Claim claim) {
     String role = claim.attempt().hello().authrole();
     return "{\"authid\":"
