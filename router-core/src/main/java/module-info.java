@@ -1,7 +1,6 @@
 /**
- * Realms, sessions, dealer, broker and meta API as a state machine. It has no sockets, no clock and
- * no threads of its own: the time is an argument, and effects are appended to an output that the
- * shell around it drains.
+ * Realms, sessions, dealer, broker and meta API as a state machine. It has no sockets, clock or
+ * threads: the time is an argument, and effects are queued as outputs that the event loop performs.
  */
 module io.starling.router {
   requires static transitive org.jspecify;

@@ -4,15 +4,15 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What sessions are told when the router ends them.
+ * The GOODBYE that the router sends when it closes sessions.
  *
  * @param reason the reason in GOODBYE
- * @param message a text for people, or null
- * @param exempt a session that stays open, 0 for none
+ * @param message a human-readable message, or null
+ * @param exempt the id of a session that stays open, or 0 for none
  */
 public record GoodbyeNotice(Uri reason, @Nullable String message, long exempt) {
 
-  /** Returns a farewell to all. */
+  /** Returns a notice that exempts no session. */
   public static GoodbyeNotice of(Uri reason, String message) {
     return new GoodbyeNotice(reason, message, 0);
   }

@@ -56,19 +56,19 @@ final class IngressMail implements Mail {
       Uri refusal = local == null ? WampUris.NO_SUCH_REALM : local.publish(event, ingressBatch);
       loop.state().drainOutputs();
       if (refusal != null && refusal.equals(WampUris.UNAVAILABLE)) {
-        return; // Those behind it have to come behind it.
+        return; // Later events must not overtake this one.
       }
       refusals.add(refusal);
     }
   }
 
-  /** The events behind the one that has failed may be brought in again. */
+  /** Only the current event fails. The sender can retry the later ones. */
   @Override
   public void failed() {
     refusals.add(WampUris.INTERNAL_ERROR);
   }
 
-  /** Called in any case; what was not reached is told to be so. */
+  /** Always runs. Reports the unprocessed events as unavailable. */
   @Override
   public void discard() {
     while (refusals.size() < events.size()) {

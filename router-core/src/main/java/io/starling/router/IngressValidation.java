@@ -89,7 +89,7 @@ final class IngressValidation {
         });
   }
 
-  /** Returns whether the sender will repeat the previous event. */
+  /** Returns whether the sender will retry the previous event. */
   private boolean isHeldUp() {
     Uri previous = errors.isEmpty() ? null : errors.getLast();
     return previous != null
@@ -107,7 +107,7 @@ final class IngressValidation {
     errors.add(verdict.error());
   }
 
-  /** The sender repeats everything after an event that had no room, so none of that is final. */
+  /** The sender retries everything after an unavailable event, so those results are not final. */
   private void report(List<@Nullable Uri> published) {
     int next = 0;
     List<@Nullable Uri> all = new ArrayList<>();

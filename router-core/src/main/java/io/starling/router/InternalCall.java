@@ -41,7 +41,7 @@ final class InternalCall implements Mail {
     answer(WampUris.INTERNAL_ERROR, "the router failed while it handled the call");
   }
 
-  /** Called in any case, and the answer may still come when it is under way. */
+  /** Always runs. If the call was started, its outcome may still arrive. */
   @Override
   public void discard() {
     if (!delivered) {

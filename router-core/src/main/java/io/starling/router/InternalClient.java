@@ -56,10 +56,10 @@ public final class InternalClient {
   }
 
   /**
-   * Publishes an event of the router's own in a realm; without effect when there is no such realm.
-   * Events that one thread publishes arrive in their order.
+   * Publishes one of the router's own events. Does nothing if the realm does not exist. Events from
+   * one thread arrive in order.
    *
-   * @param topic in one of the router's namespaces
+   * @param topic in a reserved namespace
    */
   public void publish(Uri realm, Uri topic, Payload payload) {
     inRealm(0, realm, local -> local.publish(topic, payload), () -> {});
@@ -84,18 +84,17 @@ public final class InternalClient {
   }
 
   /**
-   * Publishes events that came from another system, in their order, as clients do; no right is
-   * asked.
+   * Publishes events from another system in order, without checking permissions.
    *
-   * <p>They all reach the subscribers, however long the queues of these are. So there should be few
-   * at a time, and more only after {@code then}.
+   * <p>The events are never dropped for a full subscriber queue. So publish small batches, and wait
+   * for {@code then} before the next one.
    *
-   * @param lane events of one lane, of any number, keep their order
-   * @param patience how long to wait for a subscriber that is slow; it is then treated as {@link
-   *     Limits#slowReceiver} says, until it has caught up
-   * @param then is told when all are routed and the subscribers of all nodes keep up, on the thread
-   *     of a loop, which it must not block: for each event why it was not published, or null. It is
-   *     {@code wamp.error.unavailable} while the links to other nodes have no room
+   * @param lane any number; events of the same lane keep their order
+   * @param patience how long to wait for a slow subscriber. After that, {@link Limits#slowReceiver}
+   *     applies to it until it has caught up
+   * @param then receives each event's error or null, once all are routed and the subscribers on all
+   *     nodes have room. It runs on a loop and must not block. The error is {@code
+   *     wamp.error.unavailable} while the links to other nodes are full
    */
   public void publish(
       Uri realm,
@@ -135,15 +134,13 @@ public final class InternalClient {
   }
 
   /**
-   * Calls a procedure that a client has registered in a realm, or one of the meta API, as the
-   * router itself: no right is asked, and a callee that wants to know who calls is told {@code
-   * starling}.
+   * Calls a client's procedure or the meta API as the router itself, without checking permissions.
+   * The disclosed caller is {@code starling}.
    *
-   * @param payload values, or one that nobody needs to release
-   * @param timeout positive; when it is over the call is cancelled and fails with {@code
+   * @param payload decoded values, or another payload that needs no release
+   * @param timeout positive; after it, the call is canceled and fails with {@code
    *     wamp.error.timeout}
-   * @param then takes the one outcome, soon or later, on the thread of a loop, which it must not
-   *     block
+   * @param then receives exactly one outcome. It runs on a loop and must not block
    */
   public void call(
       Uri realm, Uri procedure, Payload payload, Duration timeout, Consumer<CallOutcome> then) {
@@ -168,11 +165,10 @@ public final class InternalClient {
   }
 
   /**
-   * Reads a durable topic for a part of the node itself, from all nodes, until that is closed. No
-   * right is asked.
+   * Reads a durable topic from all nodes until the result is closed, without checking permissions.
    *
    * @param match how the topic is matched
-   * @param start with which event it begins
+   * @param start the first event to read
    */
   public Following follow(
       Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader) {

@@ -75,7 +75,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Router {
 
-  /** The most loops that a router can have. */
+  /** The maximum number of loops. */
   public static final int LOOPS_MAX = 64;
 
   private static final long UNBOUNDED = Quota.ROUTING_SIZE.max();
@@ -103,13 +103,13 @@ public final class Router {
   private final List<RouterLoop> loops = new ArrayList<>();
   private final InternalClient client;
 
-  /** Where random numbers come from. */
+  /** The router's sources of random numbers. */
   public interface Randomness {
 
     /** Returns a source of unpredictable numbers for session ids and keys. */
     RandomGenerator secret();
 
-    /** Returns a source of numbers for publication ids and choices; one per call. */
+    /** Returns a new generator for publication ids and random choices. */
     RandomGenerator plain();
 
     /** Randomness for production. */
@@ -128,7 +128,7 @@ public final class Router {
       };
     }
 
-    /** Randomness that a seed determines, for simulation. */
+    /** Deterministic randomness, for simulation. */
     static Randomness ofSeed(long seed) {
       RandomGenerator seeds = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
       return new Randomness() {
@@ -146,10 +146,10 @@ public final class Router {
   }
 
   /**
-   * Makes a router without sessions.
+   * Creates a router.
    *
    * @param loopCount the number of loops, 1 to 64
-   * @param now the present time in nanoseconds, of the same origin as all later times
+   * @param now the current time in nanoseconds, with the same origin as all later times
    */
   public Router(Limits limits, Ports ports, Randomness randomness, int loopCount, long now) {
     if (loopCount < 1 || loopCount > LOOPS_MAX) {
@@ -178,17 +178,17 @@ public final class Router {
   }
 
   /**
-   * Says which time of day it is, for what clients are told of times. May be called again, from any
-   * thread, when the machine's clock was set.
+   * Sets the wall clock, for the timestamps that clients see. Call it again, from any thread, when
+   * the system clock is adjusted.
    *
    * @param unixMillis milliseconds since 1970, in UTC
-   * @param now the same moment in nanoseconds, of the origin of all times given to the loops
+   * @param now the same moment in the loops' time, in nanoseconds
    */
   public void setWallClock(long unixMillis, long now) {
     wallClock.set(unixMillis, now);
   }
 
-  /** Says who keeps the events that outlive the node; before the first client connects. */
+  /** Sets the storage for durable events, before the first client connects. */
   public void keepHistories(HistoryStorage storage) {
     otherNodes.keepHistories(storage);
   }
@@ -199,14 +199,14 @@ public final class Router {
   }
 
   /**
-   * Makes ids with a secret that outlives the node, unless the nodes of a cluster share one; before
-   * the first client connects. Bridges know a realm by its id, also after a restart.
+   * Sets a persistent secret for deriving ids, before the first client connects. A cluster's shared
+   * key takes precedence. Bridges identify a realm by its id, even after a restart.
    */
   public void keepIdsTo(byte[] secret) {
     ownKey = secret.clone();
   }
 
-  /** Says from which time on calls are told of in the log; zero for none. From any thread. */
+  /** Sets the threshold for logging slow calls; zero turns that off. From any thread. */
   public void logSlowCalls(Duration from) {
     slowCalls.setLeast(from);
   }
@@ -222,7 +222,7 @@ public final class Router {
     realms.forEach((uri, realm) -> visitor.accept(uri, realm.measured()));
   }
 
-  /** Says what other nodes and administrators are told of refused logins; from any thread. */
+  /** Sets the source of refused logins, for administrators and other nodes; from any thread. */
   public void tellRefusedLogins(Supplier<List<?>> views) {
     observers.setRefusedLogins(views);
   }
@@ -245,12 +245,12 @@ public final class Router {
     return slowCalls;
   }
 
-  /** Takes up the events that were retained when the node stopped, so that no client waits. */
+  /** Opens the realms that have stored retained events, so that no client waits for the load. */
   public void takeUpRetained(long now) {
     otherNodes.histories().retained().realms().forEach(realm -> realm(realm, now));
   }
 
-  /** Opens a realm, and so its histories, before its first client comes. */
+  /** Opens a realm and its histories before its first client joins. */
   public void takeUp(Uri realm, long now) {
     realm(realm, now);
   }
@@ -278,7 +278,7 @@ public final class Router {
     return present == null ? 0 : present.eraseInMemory(which);
   }
 
-  /** Returns what client addresses have taken of their limits. */
+  /** Returns the quota usage of each client address. */
   Parties addresses() {
     return addresses;
   }
@@ -292,8 +292,8 @@ public final class Router {
   }
 
   /**
-   * About how many bytes subscriptions, registrations and open calls take, with what loops have put
-   * by for more.
+   * Returns the approximate bytes of subscriptions, registrations and open calls, including the
+   * loops' unused reservations.
    */
   public long routingBytes() {
     return memory.taken();
@@ -308,17 +308,15 @@ public final class Router {
     return wallClock;
   }
 
-  /** Returns the number of loops. */
   public int loops() {
     return loops.size();
   }
 
-  /** Returns a loop. */
   public RouterLoop loop(int index) {
     return loops.get(index);
   }
 
-  /** Returns a realm, or null when the directory has none of this name. */
+  /** Returns a realm, opening it if necessary. Null if the directory does not have it. */
   @Nullable Realm realm(Uri uri, long now) {
     Realm present = realms.get(uri);
     if (present != null) {
@@ -327,7 +325,7 @@ public final class Router {
     return directory.find(uri) == null ? null : make(uri, now);
   }
 
-  /** One at a time, since a realm takes up what is kept of it. */
+  /** Synchronized, because a new realm loads its stored data. */
   private synchronized @Nullable Realm make(Uri uri, long now) {
     Realm present = realms.get(uri);
     RealmSettings settings = directory.find(uri); // Again: the realm may just have been deleted.
@@ -355,7 +353,7 @@ public final class Router {
     return made;
   }
 
-  /** Returns what ids of subscriptions and registrations are made with. */
+  /** Returns the key for deriving subscription and registration ids. */
   private byte[] routingKey() {
     if (sharedKey.length == 0) {
       byte[] shared = routes.key();
@@ -368,8 +366,8 @@ public final class Router {
   }
 
   /**
-   * Returns another number when somebody in a realm may have other procedures to call than before.
-   * From any thread, and cheap: whoever wants to know of changes need not ask for the procedures.
+   * Returns a version that changes when the procedures that anyone in a realm can call may have
+   * changed. It is cheaper to poll than the list of procedures. From any thread.
    */
   public long callables(Uri realm) {
     Realm present = realms.get(realm);
@@ -419,22 +417,22 @@ public final class Router {
                     realm.detachedBytes())));
   }
 
-  /** Visits the realms with the times of their calls, for each loop that has had sessions. */
+  /** Visits each realm's call latencies, for each loop that has had sessions. */
   public void forEachCallTimes(BiConsumer<Uri, List<CallTimes>> visitor) {
     realms.forEach((uri, realm) -> visitor.accept(uri, realm.callTimes()));
   }
 
   /**
-   * The sizes of a realm's routing tables and of what it remembers.
+   * The sizes of a realm's routing tables and kept messages.
    *
    * @param registrations distinct registrations
    * @param subscriptions distinct subscriptions
    * @param retainedEvents retained events
-   * @param retainedBytes about how many bytes these take
+   * @param retainedBytes their approximate size
    * @param historyEvents events in histories
-   * @param historyBytes about how many bytes these take
-   * @param detachedSessions sessions without a transport that wait for their clients
-   * @param detachedBytes about how many bytes are kept for them
+   * @param historyBytes their approximate size
+   * @param detachedSessions disconnected sessions that can still be resumed
+   * @param detachedBytes the approximate size of their buffered messages
    */
   public record RealmTables(
       int registrations,
@@ -451,12 +449,12 @@ public final class Router {
     return client;
   }
 
-  /** Returns a stored identity as its session would be now. From any thread. */
+  /** Returns a stored principal with its user's current roles. From any thread. */
   public Principal current(Uri realm, Principal stored) {
     return authenticator.current(realm, stored);
   }
 
-  /** Returns the permissions by which the router decides in a realm. From any thread. */
+  /** Returns a realm's permissions. From any thread. */
   public RealmRights rights(Uri realm) {
     return authorizer.in(realm);
   }
@@ -464,13 +462,12 @@ public final class Router {
   // ---------------------------------------------------------------------------- other nodes
 
   /**
-   * Takes up that routes of another node have come or gone; from any thread, for one node by one
-   * thread at a time. It holds up other changes of the realm, so some hundred routes are enough for
-   * one call.
+   * Applies another node's added and removed routes. Any thread may call it, but only one at a time
+   * for each node. It blocks the realm's other route changes, so pass only a few hundred routes.
    *
    * @param realm one of the {@link ClusterNames}
-   * @param now the present time in nanoseconds
-   * @return false when there is no such realm here, and nothing was taken up
+   * @param now the current time in nanoseconds
+   * @return false if this node does not have the realm, so nothing was applied
    */
   public boolean install(
       RemoteNode owner, Uri realm, List<Route> come, List<Route> gone, long now) {
@@ -526,15 +523,12 @@ public final class Router {
     return routes.nodes().stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
-  /** Takes what the cluster tells of other nodes. */
+  /** Returns the listener for the cluster's notifications about other nodes. */
   public NodeListener nodes() {
     return otherNodes;
   }
 
-  /**
-   * Returns whether all loops keep up with their work: what waits for each takes less than half of
-   * what it may. From any thread.
-   */
+  /** Returns whether every loop's mailbox is less than half full. From any thread. */
   public boolean keepsUp() {
     for (RouterLoop loop : loops) {
       if (!loop.keepsUp()) {
@@ -545,8 +539,8 @@ public final class Router {
   }
 
   /**
-   * Says how short of memory the node is, until another is said; from any thread. At the last stage
-   * each call closes some more sessions.
+   * Sets the node's memory pressure; from any thread. At the highest stage, each call closes more
+   * sessions.
    */
   public void relieve(MemoryPressure memoryPressure) {
     LoadShedding loadShedding = new LoadShedding(memoryPressure, loops.size());
@@ -561,21 +555,21 @@ public final class Router {
     return keepsUp() && nodesKeepUp(realm);
   }
 
-  /** Returns whether all other nodes take what a realm sends them; from any thread. */
+  /** Returns whether a realm's queues for all other nodes have room; from any thread. */
   boolean nodesKeepUp(Uri realm) {
     List<RemoteNode> others = routes.nodes();
     return others.isEmpty() || others.stream().allMatch(node -> node.keepsUp(realm));
   }
 
   /**
-   * Tells every loop that rights in a realm have changed: memberships and registrations that are no
-   * longer allowed end soon. New requests are judged by the new version anyway. From any thread.
+   * Has every loop revoke, asynchronously, the subscriptions and registrations that a realm no
+   * longer allows. New requests use the new permissions even without this. From any thread.
    */
   public void rightsChanged(Uri realm) {
     loops.forEach(loop -> loop.post(realm, LocalRealm::rightsChanged));
   }
 
-  /** Takes up what the directory now says of a realm that is there; from any thread. */
+  /** Reloads an open realm's settings from the directory; from any thread. */
   public void settingsChanged(Uri realm) {
     Realm present = realms.get(realm);
     RealmSettings settings = directory.find(realm);
@@ -586,9 +580,9 @@ public final class Router {
   }
 
   /**
-   * Ends sessions of a realm with GOODBYE, soon; from any thread.
+   * Closes sessions of a realm with GOODBYE, asynchronously; from any thread.
    *
-   * @param whose is asked on the loops
+   * @param whose selects the sessions; runs on the loops
    */
   public void closeSessions(Uri realm, Predicate<Principal> whose, GoodbyeNotice goodbyeNotice) {
     loops.forEach(
@@ -596,8 +590,8 @@ public final class Router {
   }
 
   /**
-   * Ends a realm, soon: its sessions with GOODBYE, and all that it remembers. If the directory
-   * still has a realm of this name, clients may join it anew. From any thread.
+   * Discards a realm's state, and closes its sessions with GOODBYE, asynchronously. If the
+   * directory still has a realm of this name, clients can join it again. From any thread.
    */
   public synchronized void closeRealm(Uri realm, GoodbyeNotice goodbyeNotice) {
     Realm closed = realms.remove(realm);

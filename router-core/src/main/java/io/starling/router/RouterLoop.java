@@ -37,13 +37,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One loop of a router: everything that happens to its connections happens here, one input after
- * the other. Each input's effects are carried out at the links before the method returns.
+ * One loop of a router. It handles the inputs of its connections one at a time, and performs each
+ * input's outputs before the method returns.
  *
- * <p>A bug ends one session and not the loop: an exception while handling a message is logged and
- * counted, and the session it came from is aborted.
+ * <p>If handling a message throws, the loop logs and counts the exception, aborts only that
+ * session, and continues.
  *
- * <p>Threads: all methods belong to the loop's thread, but for those that say otherwise. Times are
+ * <p>Threads: all methods belong to the loop's thread, unless they say otherwise. Times are
  * nanoseconds of an arbitrary origin, the same for all loops.
  */
 public final class RouterLoop {
@@ -98,7 +98,7 @@ public final class RouterLoop {
   }
 
   /**
-   * Says how this loop is told that its mailbox has work.
+   * Sets the callback that signals work in this loop's mailbox.
    *
    * @param wakeup makes the loop's thread call {@link #drain} soon; called from any thread, at most
    *     once per batch
@@ -108,10 +108,11 @@ public final class RouterLoop {
   }
 
   /**
-   * Says how the end of a round is asked for; without it, mail for other loops wakes them at once.
+   * Sets the callback that schedules the end of a round. Without it, mail wakes other loops at
+   * once.
    *
-   * @param request makes the loop's thread call {@link #endRound()} when it has handled the inputs
-   *     that wait now; called on the loop's thread, at most once per round
+   * @param request makes the loop's thread call {@link #endRound()} after the pending inputs;
+   *     called on the loop's thread, at most once per round
    */
   public void onRoundEnd(Runnable request) {
     loop.onRoundEnd(request);
@@ -132,17 +133,17 @@ public final class RouterLoop {
     loop.setThreadCheck(check);
   }
 
-  /** Wakes the loops that have got mail in this round. */
+  /** Wakes the loops that were sent mail in this round. */
   public void endRound() {
     loop.wakeOthers();
   }
 
-  /** Tells that what was made for clients since the last time has been written. */
+  /** Records that this round's output has been written to the clients. */
   public void written(long now) {
     loop.endRound(now);
   }
 
-  /** Adds a connection; it has to say HELLO in time. */
+  /** Adds a connection, and starts its HELLO timeout. */
   public Connection connect(Link link, Origin origin, long now) {
     loop.setNow(now);
     loop.count(Counter.CONNECTIONS_OPENED);
@@ -175,7 +176,7 @@ public final class RouterLoop {
     fail(connection);
   }
 
-  /** Does what concerns one connection; a bug ends that connection only. */
+  /** Runs work for a connection. An exception closes only that connection. */
   private void attempt(Connection connection, Runnable work) {
     try {
       work.run();
@@ -272,19 +273,19 @@ public final class RouterLoop {
     router.afterArrival(realm, loop.nodes().nodes(), action);
   }
 
-  /** Returns whether there is much room for more mail; from any thread. */
+  /** Returns whether the mailbox is less than half full; from any thread. */
   boolean keepsUp() {
     return loop.mailbox().hasRoom(loop.limits().mailboxBytes() / 2);
   }
 
-  /** The node is short of memory, or not any more; from any thread. */
+  /** Applies the node's memory pressure to this loop; from any thread. */
   void relieve(LoadShedding loadShedding) {
     post(() -> loadShedding.reach(sessions));
   }
 
   /**
-   * Handles bytes of a client that are no message: the request that they were meant to be fails,
-   * or, when that is not known, the session ends with ABORT.
+   * Handles a malformed message. Its request fails if it can be identified. Otherwise the session
+   * ends with ABORT.
    */
   public void violated(Connection connection, ProtocolViolation violation, long now) {
     loop.setNow(now);
@@ -294,14 +295,14 @@ public final class RouterLoop {
   /**
    * Ends a connection, and its session if it has one, with ABORT.
    *
-   * @param text for people
+   * @param text a human-readable message
    */
   public void refuse(Connection connection, Uri reason, String text, long now) {
     loop.setNow(now);
     attempt(connection, () -> connection.refuse(reason, text));
   }
 
-  /** Hangs up on a client that cannot be let in just now, and is to come again by itself. */
+  /** Closes a connection without ABORT, so that its client retries the login. */
   public void postpone(Connection connection, long now) {
     loop.setNow(now);
     attempt(connection, connection::postpone);
@@ -326,7 +327,7 @@ public final class RouterLoop {
     attempt(connection, () -> sessions.disconnect(connection));
   }
 
-  /** Tells that a link's queue, once above its soft limit, has shrunk to less than half of it. */
+  /** Reports that a link's queue, once above its soft limit, has shrunk to less than half of it. */
   public void writable(Connection connection, long now) {
     loop.setNow(now);
     attempt(connection, connection::writable);
@@ -347,12 +348,12 @@ public final class RouterLoop {
     return loop.drainMailbox(isEnough);
   }
 
-  /** Fires the timers that are due; when one fails, those after it fire at the next call. */
+  /** Fires the timers that are due. If one throws, the rest fire at the next call. */
   public void advance(long now) {
     advance(now, Long.MAX_VALUE);
   }
 
-  /** Does a part of that work; see {@link TimerWheel#advance(long, long)}. */
+  /** Fires due timers, with bounded work; see {@link TimerWheel#advance(long, long)}. */
   public boolean advance(long now, long movesMax) {
     loop.setNow(now);
     boolean isWorkLeft = false;
@@ -367,9 +368,9 @@ public final class RouterLoop {
   }
 
   /**
-   * Says GOODBYE to a connection's client, or refuses it when it has no session yet.
+   * Sends GOODBYE to a client, or ABORT if it has no session yet.
    *
-   * @param message a text for people, or null
+   * @param message a human-readable message, or null
    */
   public void sayGoodbye(Connection connection, Uri reason, @Nullable String message, long now) {
     loop.setNow(now);
@@ -384,8 +385,8 @@ public final class RouterLoop {
   }
 
   /**
-   * Says what to do once when no session of this loop is open any more, at once when none is; on
-   * the loop. It takes the place of what was said before.
+   * Runs an action once, on the loop, as soon as it has no open session. Replaces any pending
+   * action.
    */
   public void whenNoSessions(Runnable action) {
     sessions.whenEmpty(action);
@@ -418,12 +419,11 @@ public final class RouterLoop {
   }
 
   /**
-   * Ends sessions that are at rest: they have no call in flight, neither as callers nor as callees,
-   * and their clients have been quiet for a moment. It is the way to stop without cutting calls
-   * off, when it is called every few milliseconds until no session is left.
+   * Closes idle sessions: those with no call in flight, as caller or callee, and no recent message.
+   * To stop without interrupting calls, call this every few milliseconds until no session is left.
    *
-   * @param most at most so many of them, so that not all come back elsewhere in one instant
-   * @return how many sessions are open then
+   * @param most the maximum number to close, so that clients do not all reconnect at once
+   * @return the number of sessions that remain open
    */
   public int partFromIdle(int most, DisconnectMode disconnectMode, long now) {
     loop.setNow(now);
@@ -433,12 +433,12 @@ public final class RouterLoop {
   }
 
   /**
-   * Brings sessions to rest that always have something to do: calls that begin from now on are
-   * refused with {@code wamp.error.unavailable}, and callees elsewhere get those of others. Calls
-   * in flight go on.
+   * Forces busy sessions to become idle. Their new calls are refused with {@code
+   * wamp.error.unavailable}, and calls of their procedures go to other callees. Calls in flight
+   * continue.
    *
-   * @param evenInCall also those that have calls in flight now: these may take long, and until they
-   *     end the client can make no others
+   * @param evenInCall whether to include sessions with calls in flight. Such a call can take long,
+   *     and its client cannot make other calls during that time
    */
   public void comeToRest(boolean evenInCall, long now) {
     loop.setNow(now);
@@ -467,7 +467,7 @@ public final class RouterLoop {
     return loop.timers();
   }
 
-  /** Returns what happened on this loop; from any thread. */
+  /** Returns this loop's counters; from any thread. */
   public Counters counters() {
     return loop.counters();
   }
@@ -500,7 +500,7 @@ public final class RouterLoop {
     Loop.postFromOutside(loop, mail, 0);
   }
 
-  /** Does something with a realm that this loop has or had sessions of; from any thread. */
+  /** Posts work for a realm, which is skipped if this loop has not opened it; from any thread. */
   void post(Uri realm, Consumer<LocalRealm> work) {
     post(
         () -> {
@@ -511,7 +511,7 @@ public final class RouterLoop {
         });
   }
 
-  /** Says GOODBYE to the sessions of some identities. */
+  /** Sends GOODBYE to the sessions of the selected principals. */
   void closeSessions(LocalRealm local, Predicate<Principal> whose, GoodbyeNotice goodbyeNotice) {
     local.connectionsOf(whose).forEach(connection -> sayGoodbye(connection, goodbyeNotice));
   }
