@@ -14,24 +14,24 @@ import io.starling.transport.link.NettyLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers the body of a request while there is room for it, in one piece of memory: pieces of an
- * octet each would otherwise cost a thousand times what was sent.
+ * Collects a request body within the memory budget. It uses one buffer, because separate one-byte
+ * chunks would cost a thousand times their size.
  *
  * <p>Threads: confined to its loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 final class BodyGate extends ChannelInboundHandlerAdapter {
 
-  /** Is told of a request that is not whole yet. */
+  /** Callbacks for an incomplete request. */
   interface Events {
 
-    /** More of the body has come, and more is to come. */
+    /** A part of the body has arrived, and more will follow. */
     void goesOn();
 
-    /** Answers that the body is longer than it may be. */
+    /** Responds that the body exceeds the size limit. */
     void tooLong();
 
-    /** Answers that there is no room for the rest of the body. */
+    /** Responds that there is no memory for the rest of the body. */
     void noRoom();
   }
 
@@ -57,7 +57,7 @@ final class BodyGate extends ChannelInboundHandlerAdapter {
     if (isRefused) {
       ReferenceCountUtil.release(message);
       if (message instanceof LastHttpContent) {
-        // The client has sent all it wanted, and will read the answer.
+        // The client has finished sending, and will read the response.
         context.close();
       }
     } else if (message instanceof HttpRequest request) {
@@ -140,14 +140,12 @@ final class BodyGate extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Returns the headers of the request that is not whole yet; none when there is no such request.
-   */
+  /** Returns the headers of the incomplete request, or empty headers if there is none. */
   HttpHeaders head() {
     return head;
   }
 
-  /** Returns whether the request was answered before it was whole. */
+  /** Returns whether the request was refused before its body was complete. */
   boolean isRefused() {
     return isRefused;
   }

@@ -12,18 +12,18 @@ import java.time.Instant;
 import java.util.Date;
 
 /**
- * Tells in each answer when it was made (RFC 9110, section 6.6.1), unless the answer says it
- * itself, as that of a service behind the gateway does.
+ * Adds a {@code Date} header (RFC 9110, section 6.6.1) to each response that lacks one. A proxied
+ * response keeps its own.
  *
  * <p>Threads: safe for all; connections share it.
  */
 @Sharable
-@SuppressWarnings("FutureReturnValueIgnored") // Whoever writes has the promise.
+@SuppressWarnings("FutureReturnValueIgnored") // The writer holds the promise.
 final class DateHeader extends ChannelOutboundHandlerAdapter {
 
   static final DateHeader INSTANCE = new DateHeader();
 
-  /** A second of the clock, whose text all answers in it share. */
+  /** The formatted date, cached for one second. */
   private record Second(long number, String text) {}
 
   private volatile Second latest = new Second(0, "");
@@ -40,7 +40,7 @@ final class DateHeader extends ChannelOutboundHandlerAdapter {
     context.write(message, promise);
   }
 
-  /** Returns the time as headers have it. */
+  /** Returns the current time as an HTTP date. */
   String now() {
     Instant time = Instant.now();
     Second present = latest;

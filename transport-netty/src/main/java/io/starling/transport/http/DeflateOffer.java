@@ -11,15 +11,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An acceptable offer of permessage-deflate (RFC 7692, section 7.1).
+ * An acceptable permessage-deflate offer (RFC 7692, section 7.1).
  *
- * <p>RFC 7692 lets a server add {@code client_no_context_takeover} to its answer, which saves an
- * inflater for each connection. Only browsers get that answer, because some libraries, such as
+ * <p>RFC 7692 lets a server add {@code client_no_context_takeover} to its response, which saves an
+ * inflater for each connection. Only browsers get that response, because some libraries, such as
  * Netty, refuse a parameter that they did not offer. The router's own messages never refer to
  * earlier ones, which needs no announcement.
  *
- * @param parameters the parameters with their values in the order of the offer; those without one
- *     have an empty text
+ * @param parameters the parameters in the order of the offer; a missing value is an empty string
  */
 record DeflateOffer(Map<String, String> parameters) {
 
@@ -35,7 +34,7 @@ record DeflateOffer(Map<String, String> parameters) {
   private static final Pattern IGNORES_RESETS =
       Pattern.compile(" (Version/15\\.|OS 15_)[0-3](?![0-9])");
 
-  /** Returns the first offer that can be kept, or null. */
+  /** Returns the first acceptable offer, or null. */
   static @Nullable DeflateOffer choose(List<String> extensions) {
     for (String extension : extensions) {
       DeflateOffer offer = parse(extension);
@@ -58,7 +57,7 @@ record DeflateOffer(Map<String, String> parameters) {
     return new DeflateOffer(more);
   }
 
-  /** Returns what the router agrees to. */
+  /** Returns the response's {@code Sec-WebSocket-Extensions} value. */
   String response() {
     StringBuilder response = new StringBuilder(NAME);
     parameters.forEach(
@@ -66,7 +65,7 @@ record DeflateOffer(Map<String, String> parameters) {
           if (!value.isEmpty()) {
             response.append("; ").append(name).append('=').append(value);
           } else if (!name.equals(CLIENT_BITS)) {
-            // That the client knows the parameter for its window asks for nothing.
+            // Without a value, client_max_window_bits is only a hint, and is not echoed.
             response.append("; ").append(name);
           }
         });

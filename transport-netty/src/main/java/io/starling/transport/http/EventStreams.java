@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transports of a listener that send server-sent events (HTML, section 9.2), as Bondy has them.
+ * A listener's server-sent events transports (HTML, section 9.2), compatible with Bondy.
  *
  * <pre>
  *   GET path/ID/receive    200 and a stream of events
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventStreams extends HttpTransports<EventStreamLink> {
 
-  /** The one protocol: events are text. */
+  /** The only subprotocol, because events are text. */
   private static final String PROTOCOL = "wamp.2.json.sse";
 
   private static final String LAST_EVENT_ID = "last-event-id";
@@ -79,7 +79,7 @@ final class EventStreams extends HttpTransports<EventStreamLink> {
     link.receive(listener, last == null || last.isEmpty() ? EventStreamLink.NONE : number(last));
   }
 
-  /** Returns the number of an event; the greatest one, which is gone, for a text that is no id. */
+  /** Parses an event id. An invalid id yields {@code Long.MAX_VALUE}, which counts as lost. */
   private static long number(String id) {
     try {
       return Long.parseUnsignedLong(id);
@@ -108,7 +108,7 @@ final class EventStreams extends HttpTransports<EventStreamLink> {
     public void begin() {
       HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
       head.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/event-stream");
-      // Proxies that buffer answers would keep the events back.
+      // A buffering proxy would delay the events.
       head.headers().set("x-accel-buffering", "no");
       decorate(head.headers());
       exchange.begin(head);

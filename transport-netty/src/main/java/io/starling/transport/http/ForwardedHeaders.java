@@ -15,12 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads and writes how proxies tell the way of a request. Anybody can write these headers, so only
- * what trusted proxies added counts.
+ * Reads and writes the forwarding headers. Any client can forge them, so only the entries that
+ * trusted proxies added are used.
  */
 final class ForwardedHeaders {
 
-  /** Why a request is refused that two headers tell different things of. */
+  /** The error for a request whose two forwarding headers disagree. */
   static final String CONTRADICTION = "Forwarded and X-Forwarded-For name different clients";
 
   private static final AsciiString FORWARDED = AsciiString.cached("forwarded");
@@ -50,7 +50,7 @@ final class ForwardedHeaders {
         true);
   }
 
-  /** Clients that come by a proxy on this machine are not on this machine themselves. */
+  /** Detects a proxy, because the clients of a local proxy must not count as local. */
   static boolean isByProxy(HttpHeaders headers) {
     return headers.contains(FORWARDED_FOR)
         || headers.contains(FORWARDED)
@@ -59,8 +59,8 @@ final class ForwardedHeaders {
   }
 
   /**
-   * Writes the way of a request into the headers with which it is forwarded. Even a trusted proxy
-   * passes on addresses that its client has made up, so only the verified ones are written.
+   * Sets the forwarding headers of a proxied request. Even a trusted proxy passes on addresses that
+   * its client has forged, so only the verified ones are written.
    */
   static void write(HttpRequest request, ConnectionInfo client, HttpHeaders sent) {
     boolean isTrusted = !client.chain().isEmpty();
@@ -121,7 +121,7 @@ final class ForwardedHeaders {
     return "";
   }
 
-  /** Takes a port and the brackets of IPv6 away. */
+  /** Strips the port and IPv6 brackets. */
   private static String host(String node) {
     if (node.startsWith("[")) {
       int end = node.indexOf(']');

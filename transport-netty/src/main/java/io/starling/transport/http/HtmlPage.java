@@ -10,7 +10,7 @@ import io.starling.wamp.auth.Hashes;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** Small pages for people who open a listener in a browser. Nothing in them runs or loads. */
+/** Small pages for people who open a listener in a browser. They have no scripts or resources. */
 public final class HtmlPage {
   private static final String STYLE =
       ":root{color-scheme:light dark;font:1rem/1.5 system-ui,sans-serif}"
@@ -24,7 +24,7 @@ public final class HtmlPage {
 
   private HtmlPage() {}
 
-  /** Returns a text that HTML shows as it is, also between quotes. */
+  /** Escapes a string for HTML text or a quoted attribute. */
   public static String escape(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")
@@ -34,9 +34,9 @@ public final class HtmlPage {
   }
 
   /**
-   * Returns the response with a page.
+   * Returns a response with a page.
    *
-   * @param content HTML in which texts of others are escaped
+   * @param content HTML in which untrusted strings are already escaped
    */
   public static FullHttpResponse response(HttpResponseStatus status, String content) {
     String page =

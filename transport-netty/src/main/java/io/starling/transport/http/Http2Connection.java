@@ -46,12 +46,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One HTTP/2 connection (RFC 9113): each of its streams is a request, served as one of HTTP/1.1 is,
- * or a WebSocket (RFC 8441).
+ * One HTTP/2 connection (RFC 9113). Each stream is either a request, which is served like an
+ * HTTP/1.1 request, or a WebSocket (RFC 8441).
  *
  * <p>Threads: confined to its loop, and so are its streams.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 public final class Http2Connection extends ChannelInboundHandlerAdapter {
 
   private static final Logger log = LoggerFactory.getLogger(Http2Connection.class);
@@ -59,12 +59,12 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
   private static final String WEB_SOCKET = "websocket";
 
   /**
-   * What the streams of a client may have under way together, beside what each may: room for all of
-   * them, so that one that is not read from does not stop others.
+   * The cap on the connection's flow-control window. Up to this size, it covers all streams'
+   * windows, so that a paused stream does not block the others.
    */
   private static final long WINDOW_MAX = 16 << 20;
 
-  /** Flushes of the streams of a connection that become one, at most. */
+  /** Maximum number of stream flushes that are merged into one. */
   private static final int FLUSHES = 256;
 
   private final NettyLoop loop;
@@ -87,7 +87,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
     this.settings = service.settings();
   }
 
-  /** Makes a connection speak HTTP/2; for the listeners of this module. */
+  /** Installs HTTP/2 on a connection. Only this module's listeners call it. */
   @SuppressWarnings("exports")
   public static void install(
       NettyLoop loop, Channel channel, ListenerContext listenerContext, HttpService service) {
@@ -136,12 +136,11 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
     loop.forget(leave);
   }
 
-  /** Returns the connection that a stream is of. */
   static Http2Connection of(Http2StreamChannel stream) {
     return stream.parent().pipeline().get(Http2Connection.class);
   }
 
-  /** Takes no more streams, and ends with the last of those that it has (RFC 9113, section 6.8). */
+  /** Refuses new streams, and closes after the last open one (RFC 9113, section 6.8). */
   void leave() {
     isLeaving = true;
     if (streams == 0) {
@@ -178,7 +177,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    // What concerns the connection is the codec's business.
+    // The codec has already handled connection-level frames.
     ReferenceCountUtil.release(message);
   }
 
@@ -205,7 +204,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
 
   // Streams.
 
-  /** Looks at the headers that a stream begins with, and goes. */
+  /** Picks a stream's handlers from its first headers, and then removes itself. */
   private final class Beginning extends ChannelInboundHandlerAdapter {
 
     private final Http2StreamChannel stream;
@@ -335,7 +334,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
               new DefaultHttp2DataFrame(ByteBufUtil.writeUtf8(stream.alloc(), reason), true))
           .addListener(
               _ ->
-                  // What else the client sends is of no interest, and that is no failure.
+                  // NO_ERROR tells the client to stop sending, without signaling a failure.
                   stream.writeAndFlush(
                       new DefaultHttp2ResetFrame(Http2Error.NO_ERROR), stream.voidPromise()));
     }

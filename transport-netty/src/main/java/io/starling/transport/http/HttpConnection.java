@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: confined to its loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
@@ -59,13 +59,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private final RequestDispatcher dispatcher;
   private @Nullable FullHttpRequest current;
 
-  /** Whether the client has sent something of the request that is waited for. */
+  /** Whether the first bytes of the next request have arrived. */
   private boolean hasBegun;
 
-  /** Whether the last answer is on its way: nothing that follows is a request. */
+  /** Whether the final response is being sent. Further requests are ignored. */
   private boolean isEnding;
 
-  /** Whether the connection ends with the current answer, so that its client goes elsewhere. */
+  /** Whether to close after the current response, so that the client moves to another node. */
   private boolean isLast;
 
   HttpConnection(
@@ -145,7 +145,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** The client needs another connection for its next request, and so gets to another node. */
+  /** Closes after the current response, so that the client's next request reaches another node. */
   void sendAway() {
     isLast = true;
     if (channel instanceof Http2StreamChannel stream) {
@@ -162,7 +162,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     return response;
   }
 
-  /** Returns the headers of the request that is served or is coming; none of a malformed one. */
+  /** Returns the current or incoming request's headers. A malformed request has none. */
   private HttpHeaders knownHeaders() {
     FullHttpRequest request = current;
     if (request == null) {
@@ -175,7 +175,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     loop.onLeaving(leave);
   }
 
-  /** The node stops. */
+  /** Called when the node shuts down. */
   private void leave() {
     if (current == null) {
       channel.close();
@@ -192,7 +192,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     return !loop.isLeaving() && !isLast && listenerContext.keepsIdleConnections();
   }
 
-  /** Checks from time to time that the receiver of a long response is still there. */
+  /** Periodically checks that the receiver of a long response is still alive. */
   void watchPeer() {
     if (loop.vanishedPeers().canInclude(channel)) {
       schedule(loop.vanishedPeers().interval());
@@ -233,7 +233,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     return pages;
   }
 
-  /** Starts the idle timeout, and serves what was sent ahead, until an answer takes its time. */
+  /** Starts the idle timeout, and serves pipelined requests until one responds asynchronously. */
   void awaitNext() {
     schedule(settings.idleTimeout());
     if (!isEnding) {
@@ -266,14 +266,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     channel.close();
   }
 
-  /** Answers before there is a request, and closes. */
+  /** Responds without a current request, and closes. */
   void closeWith(FullHttpResponse response) {
     isEnding = true;
     response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
     channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
   }
 
-  /** Gives a body that goes on its time, and answers requests that are refused before their end. */
+  /** Extends the timeout while a body arrives, and responds to requests that are refused early. */
   private final class UnfinishedRequests implements BodyGate.Events {
 
     @Override
@@ -321,7 +321,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       }
     }
 
-    /** A response may take long: whether its client is still there. */
+    /** Closes the connection if the client has vanished during a long response. */
     private void receivesPieces() {
       if (loop.vanishedPeers().include(channel)) {
         loop.counters().add(TransportCounter.DEAD_PEERS);

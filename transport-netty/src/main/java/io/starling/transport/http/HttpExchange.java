@@ -31,10 +31,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP request and the way to respond to it, exactly once.
+ * One HTTP request, which must get exactly one response.
  *
- * <p>Threads: the request may be read on the thread that the handler is called on, or from the copy
- * that {@link #body()} makes; responding is possible from any thread.
+ * <p>Threads: read the request on the handler's thread, or use the copy from {@link #body()}. Any
+ * thread can respond.
  */
 public final class HttpExchange {
 
@@ -59,7 +59,6 @@ public final class HttpExchange {
     this.target = new QueryStringDecoder(request.uri());
   }
 
-  /** Returns the method. */
   public HttpMethod method() {
     return request.method();
   }
@@ -91,7 +90,6 @@ public final class HttpExchange {
     return UrlEncoded.fields(rawQuery());
   }
 
-  /** Returns the request's headers. */
   public HttpHeaders headers() {
     return request.headers();
   }
@@ -102,28 +100,25 @@ public final class HttpExchange {
     return header.isBlank() ? null : header;
   }
 
-  /** Copies the request's body; while the handler is being called. */
+  /** Copies the request body. Valid only during the handler call. */
   public byte[] body() {
     return ByteBufUtil.getBytes(request.content());
   }
 
-  /** Returns the length of the request's body, in octets; while the handler is being called. */
+  /** Returns the body's length in bytes. Valid only during the handler call. */
   public int bodyLength() {
     return request.content().readableBytes();
   }
 
-  /**
-   * Returns whether the listener's origins admit the web page that makes the request; true when
-   * none does.
-   */
+  /** Returns whether the listener allows the request's origin. True if no web page sent it. */
   public boolean isPageAdmitted() {
     return count(connection.pages().admit(request.headers(), connectionInfo));
   }
 
   /**
-   * Returns whether the web page that makes the request may use what its browser remembers of its
-   * user, such as a password: only a page of the router itself may, and one that the listener's
-   * origins name. True when no page makes it.
+   * Returns whether the request may use credentials that the browser adds, such as a cached
+   * password. Only the router's own pages and explicitly listed origins may. True if no web page
+   * sent it.
    */
   public boolean isPageTrusted() {
     return count(!connection.pages().isForeign(request.headers(), connectionInfo));
@@ -137,10 +132,10 @@ public final class HttpExchange {
   }
 
   /**
-   * Counts the request among messages that are not whole, while it cannot be handled yet.
+   * Charges the request to the budget for partly received messages while it waits to be handled.
    *
-   * @return gives the room back, from any thread, and does nothing when it is run again; null when
-   *     there is no room
+   * @return an idempotent action that releases the charge, from any thread; null if the budget is
+   *     full
    */
   public @Nullable Runnable hold() {
     NettyLoop loop = connection.loop();
@@ -156,7 +151,7 @@ public final class HttpExchange {
     return null;
   }
 
-  /** Returns the event loop of the connection: whoever answers on it wakes up nobody else. */
+  /** Returns the connection's event loop. Responding on it avoids a thread switch. */
   public EventLoop eventLoop() {
     return connection.loop().eventLoop();
   }
@@ -166,7 +161,7 @@ public final class HttpExchange {
     return connectionInfo.address();
   }
 
-  /** Returns where the request comes from, for a session that acts for it. */
+  /** Returns the origin for a session that acts on this request's behalf. */
   public Origin origin() {
     return connection
         .pages()
@@ -195,7 +190,7 @@ public final class HttpExchange {
   public @Nullable URI loginUrl(Uri realm, String provider) {
     String page = "://" + request.headers().get(HttpHeaderNames.HOST, "") + request.uri();
     URI url = routes.loginStarts().find(realm, provider, scheme() + page);
-    // A proxy that ends TLS does not always say so.
+    // A proxy that terminates TLS does not always report that.
     return url == null ? routes.loginStarts().find(realm, provider, "https" + page) : url;
   }
 
@@ -209,15 +204,12 @@ public final class HttpExchange {
     return connectionInfo.secure();
   }
 
-  /**
-   * Returns the scheme of the address that the client has called, which may be that of a trusted
-   * proxy.
-   */
+  /** Returns the scheme that the client used, which a trusted proxy may have reported. */
   public String scheme() {
     return connectionInfo.isByHttps() ? "https" : "http";
   }
 
-  /** Sets the headers that tell a service who has sent this request, and removes forged ones. */
+  /** Sets the forwarding headers for an upstream request, and removes forged ones. */
   public void setForwardingHeaders(HttpHeaders forwarded) {
     ForwardedHeaders.write(request, connectionInfo, forwarded);
   }
@@ -227,12 +219,11 @@ public final class HttpExchange {
     return connectionInfo.certificate();
   }
 
-  /** Responds with a text. */
+  /** Responds with plain text. */
   public void respond(HttpResponseStatus status, String text) {
     respond(status, TEXT, text);
   }
 
-  /** Responds with a text of a media type. */
   public void respond(HttpResponseStatus status, String mediaType, String text) {
     ByteBuf body = Unpooled.copiedBuffer(text, StandardCharsets.UTF_8);
     FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body);
@@ -241,10 +232,10 @@ public final class HttpExchange {
   }
 
   /**
-   * Responds; the length of the body and what belongs to the connection are set here.
+   * Responds, and sets the {@code Content-Length} and {@code Connection} headers.
    *
-   * @param response taken over, also its reference
-   * @throws IllegalStateException when there was a response already
+   * @param response ownership passes to this method
+   * @throws IllegalStateException if the request already has a response
    */
   public void respond(FullHttpResponse response) {
     if (!responded.compareAndSet(false, true)) {
@@ -254,7 +245,7 @@ public final class HttpExchange {
     connection.responses().respond(response);
   }
 
-  /** Responds as {@link #respond(FullHttpResponse)}, and tells whether it was delivered. */
+  /** Like {@link #respond(FullHttpResponse)}, and reports whether it was delivered. */
   void respond(FullHttpResponse response, HttpLink.Delivery delivery) {
     if (!responded.compareAndSet(false, true)) {
       response.release();
@@ -264,10 +255,10 @@ public final class HttpExchange {
   }
 
   /**
-   * Responds with a body that {@link #write} brings and {@link #end} ends. Its length is told when
-   * {@code head} has it.
+   * Starts a streamed response, to be continued with {@link #write} and {@link #end}. Its length is
+   * announced only if {@code head} contains it.
    *
-   * @throws IllegalStateException when there was a response already
+   * @throws IllegalStateException if the request already has a response
    */
   public void begin(HttpResponse head) {
     if (!responded.compareAndSet(false, true)) {
@@ -277,17 +268,17 @@ public final class HttpExchange {
   }
 
   /**
-   * Writes octets of a body that was begun, which are taken over; from any thread. The connection
-   * is closed when the client does not take them within {@code limits.unfinished-timeout}.
+   * Writes a chunk of a streamed body, from any thread, and takes ownership of it. The connection
+   * is closed if the client does not read it within {@code limits.unfinished-timeout}.
    *
-   * @return whether they have left, once that is known: whoever waits for it before they write more
-   *     needs no memory for a client that is slow
+   * @return completes with whether the chunk was sent; wait for it before the next write, so that a
+   *     slow client uses no extra memory
    */
   public CompletableFuture<Boolean> write(ByteBuf octets) {
     return writeWatched(octets, Payer.CONNECTION);
   }
 
-  /** Writes octets of a body that was begun, which are taken over. */
+  /** Writes a chunk that a session's queue has already charged, and takes ownership of it. */
   void write(ByteBuf octets, HttpLink.Delivery delivery) {
     connection.responses().write(request, octets, delivery, Payer.SESSION);
   }
@@ -309,39 +300,35 @@ public final class HttpExchange {
     return writeWatched(octets, Payer.OUTBOUND_LIMIT);
   }
 
-  /** Writes octets that count towards {@code limits.outbound-size} until they have left. */
+  /** Writes bytes that count towards {@code limits.outbound-size} until they are sent. */
   void writeCharged(ByteBuf octets, HttpLink.Delivery delivery) {
     connection.responses().write(request, octets, delivery, Payer.OUTBOUND_LIMIT);
   }
 
-  /** Ends a body that was begun. */
+  /** Ends a streamed body. */
   public void end() {
     connection.responses().end(request);
   }
 
-  /**
-   * Closes the connection without ending the body, so that the client learns that it lacks some.
-   */
+  /** Closes the connection without ending the body, so that the client sees it as truncated. */
   public void cut() {
     connection.responses().cut(request);
   }
 
   /**
-   * Runs something when the client goes before it has the whole response, or at once when it has
-   * gone; from any thread.
+   * Runs an action if the client disconnects before the response is complete, or at once if it
+   * already has. Safe from any thread.
    */
   public void onAbandoned(Runnable action) {
     connection.responses().onAbandoned(request, action);
   }
 
-  /**
-   * Sets the one watcher of the response; while the handler is being called, before it responds.
-   */
+  /** Sets the response's only watcher. Call it during the handler call, before responding. */
   public void watch(ResponseWatcher watcher) {
     connection.responses().setWatcher(watcher);
   }
 
-  /** Returns the request itself; while the handler is being called. */
+  /** Valid only during the handler call. */
   FullHttpRequest request() {
     return request;
   }

@@ -29,12 +29,12 @@ import java.util.Map;
  *
  * <p>Threads: called on the channel's loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 public final class HttpPipeline {
 
   static final int LINE_MAX = 8 << 10;
 
-  /** The most that the headers of a request may have, in octets. */
+  /** Maximum size of a request's headers, in bytes. */
   static final int HEADERS_MAX = 16 << 10;
 
   private static final String CODEC = "http";
@@ -45,7 +45,7 @@ public final class HttpPipeline {
 
   private HttpPipeline() {}
 
-  /** Makes a connection speak HTTP; for the listeners of this module. */
+  /** Installs HTTP/1.1 on a connection. Only this module's listeners call it. */
   @SuppressWarnings("exports")
   public static void install(
       NettyLoop loop, Channel channel, ListenerContext listenerContext, HttpService service) {
@@ -69,7 +69,7 @@ public final class HttpPipeline {
         .addLast(connection);
   }
 
-  /** Makes a stream of HTTP/2 serve its request as an HTTP/1.1 connection does. */
+  /** Installs the same request handling on an HTTP/2 stream. */
   static void installOnStream(
       NettyLoop loop, Channel stream, ListenerContext listenerContext, HttpService service) {
     HttpConnection connection = new HttpConnection(loop, stream, listenerContext, service);
@@ -104,14 +104,14 @@ public final class HttpPipeline {
     pipeline.remove(BEGINNING);
     agreed.installer().install(loop, channel, connectionInfo, kept);
     channel.flush();
-    // Removing the codec hands over what the client sent behind its request.
+    // Removing the codec passes on the bytes that followed the request.
     pipeline.remove(CODEC);
   }
 
   /**
-   * Sees the first octets of requests: whoever sends none has made no request to be answered. What
-   * is kept until the rest has come, or its turn, shall not hold the whole buffer that it was read
-   * into.
+   * Notes when a request's first bytes arrive, because a client that has sent nothing gets no
+   * timeout response. Also copies small reads, so that a waiting request does not pin a large read
+   * buffer.
    */
   private static final class Beginning extends ChannelInboundHandlerAdapter {
     private final HttpConnection connection;
@@ -143,7 +143,7 @@ public final class HttpPipeline {
     }
   }
 
-  /** Gathers the bodies of requests, and answers those that are too long. */
+  /** Aggregates request bodies, and refuses oversized ones. */
   private static final class Bodies extends HttpObjectAggregator {
     private final HttpConnection connection;
 
@@ -164,7 +164,7 @@ public final class HttpPipeline {
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
       if (HttpUtil.isKeepAlive(oversized) && !(oversized instanceof FullHttpMessage)) {
-        // The rest of the body is read and dropped, or the client would not see the answer.
+        // The rest of the body is read and dropped, or the client would not see the response.
         context.channel().writeAndFlush(connection.bodyTooLong(), context.voidPromise());
       } else {
         connection.closeWith(connection.bodyTooLong());

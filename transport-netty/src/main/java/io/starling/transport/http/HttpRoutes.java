@@ -29,39 +29,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpRoutes {
 
-  /** Serves requests. */
   @FunctionalInterface
   public interface Handler {
 
     /**
-     * Serves one request: responds now, or later from any thread. It must not block.
+     * Serves one request, and responds now or later from any thread. It must not block.
      *
-     * @param exchange the request and the way to respond; its body is only borrowed
+     * @param exchange its body is valid only during this call
      */
     void handle(HttpExchange exchange);
   }
 
-  /** What was found for a request. */
+  /** The result of a route lookup. */
   sealed interface Match {
 
-    /** A handler. */
     record Found(Handler handler) implements Match {}
 
-    /** The path is known, the method is not among its methods. */
+    /** The path has a route, but not for this method. */
     record OtherMethods(Set<String> allowed) implements Match {}
 
-    /** The path is not known. */
+    /** The path has no route. */
     record Unknown() implements Match {}
   }
 
-  /** Writes what browsers are shown where no route is. */
+  /** Renders the page that browsers see if the root has no route. */
   @FunctionalInterface
   public interface FrontPage {
 
-    /**
-     * Returns the content of the page as HTML, in which texts of others are escaped by {@link
-     * HtmlPage#escape}.
-     */
+    /** Returns the page's HTML, with untrusted strings escaped by {@link HtmlPage#escape}. */
     String content(HttpExchange exchange);
   }
 
@@ -81,7 +76,7 @@ public final class HttpRoutes {
   /** Longest first; replaced as a whole. */
   private volatile List<Prefix> prefixes = List.of();
 
-  /** Knows where a browser logs in before it can open a page. */
+  /** Finds the login URL for a browser that wants to open a page. */
   @FunctionalInterface
   public interface LoginStarts {
 
@@ -101,7 +96,6 @@ public final class HttpRoutes {
   private volatile @Nullable Diversion diversion;
   private volatile int bodySize;
 
-  /** Makes routes that serve nothing yet. */
   public HttpRoutes() {
     this("");
   }
@@ -119,7 +113,7 @@ public final class HttpRoutes {
   /**
    * Adds a route for one path.
    *
-   * @throws IllegalStateException when there is one already
+   * @throws IllegalStateException if the route already exists
    */
   public HttpRoutes add(HttpMethod method, String path, Handler handler) {
     put(exact.computeIfAbsent(path, _ -> new ConcurrentHashMap<>()), method, path, handler);
@@ -127,10 +121,10 @@ public final class HttpRoutes {
   }
 
   /**
-   * Adds a route for a path and all below it, which applies where no longer one does.
+   * Adds a route for a path and everything below it. The longest prefix wins.
    *
-   * @param path begins with a slash and does not end with one, but for the root
-   * @throws IllegalStateException when there is one already
+   * @param path begins with a slash, and has no trailing slash unless it is the root
+   * @throws IllegalStateException if the route already exists
    */
   public synchronized HttpRoutes addPrefix(HttpMethod method, String path, Handler handler) {
     for (Prefix prefix : prefixes) {
@@ -175,7 +169,7 @@ public final class HttpRoutes {
     return dynamicAt(path) != null || handlers(path) != null;
   }
 
-  /** Has one handler answer in place of all routes, even unknown ones, unless a condition holds. */
+  /** Sends all requests to one handler, even for unknown paths, while the condition is false. */
   public void divertUnless(BooleanSupplier isServing, Handler handler) {
     diversion = new Diversion(isServing, handler);
   }
@@ -190,7 +184,7 @@ public final class HttpRoutes {
     return cookieIssuer;
   }
 
-  /** Sets what answers {@link HttpExchange#loginUrl}. */
+  /** Sets the lookup for {@link HttpExchange#loginUrl}. */
   public HttpRoutes withLoginStarts(LoginStarts starts) {
     loginStarts = starts;
     return this;
@@ -230,20 +224,17 @@ public final class HttpRoutes {
     return streams.get(path);
   }
 
-  /**
-   * Shows browsers a page at the root, until a route takes its place, and at the path of the
-   * WebSocket, where only WAMP clients get any further.
-   */
+  /** Shows browsers a page at the root, unless a route replaces it, and at the WebSocket path. */
   public HttpRoutes withFrontPage(FrontPage page) {
     front = page;
     return this;
   }
 
   /**
-   * Lets a handler serve all requests that no route is for, those for the front page as well: see
+   * Sets the fallback handler for requests without a route, including those for the front page: see
    * {@link #showFrontPage}.
    *
-   * @param longestBody that it takes, in octets
+   * @param longestBody its maximum body size, in bytes
    */
   public HttpRoutes withOthers(Handler handler, int longestBody) {
     others = handler;
@@ -252,21 +243,21 @@ public final class HttpRoutes {
   }
 
   /**
-   * Takes longer bodies than listeners do by themselves.
+   * Raises the listener's body size limit.
    *
-   * @param longest of any request, in octets
+   * @param longest the limit for all requests, in bytes
    */
   public HttpRoutes withBodies(int longest) {
     bodySize = longest;
     return this;
   }
 
-  /** Returns the longest body that a handler takes; 0 when that is the listener's business. */
+  /** Returns the handlers' body size limit, or 0 to use the listener's. */
   int bodySize() {
     return bodySize;
   }
 
-  /** Responds with the front page when that is what the request is for; else returns false. */
+  /** Responds with the front page if the request asks for it, and otherwise returns false. */
   public boolean showFrontPage(HttpExchange exchange) {
     FrontPage page = front;
     if (page == null
@@ -329,7 +320,6 @@ public final class HttpRoutes {
         : null;
   }
 
-  /** Responds with the front page. */
   static void show(FrontPage page, HttpExchange exchange, HttpResponseStatus status) {
     exchange.respond(HtmlPage.response(status, page.content(exchange)));
   }

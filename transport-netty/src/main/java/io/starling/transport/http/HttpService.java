@@ -18,9 +18,9 @@ public final class HttpService {
   private final List<HttpTransports<?>> transports;
 
   /**
-   * Makes the service of a listener.
+   * Creates the shared state of a listener.
    *
-   * @param perAddress counts the HTTP transports of each address, of all listeners
+   * @param perAddress counts each address's HTTP transports across all listeners
    */
   @SuppressWarnings("exports")
   public HttpService(HttpSettings settings, HttpRoutes routes, AddressLimit perAddress) {
@@ -47,7 +47,7 @@ public final class HttpService {
     return pages;
   }
 
-  /** Applies other origins to the requests that follow. Open WebSockets stay open. */
+  /** Changes the allowed origins for later requests. Open WebSockets stay open. */
   public void allowOrigins(List<String> origins, HttpSettings.Strangers strangers) {
     pages.allow(origins, strangers);
   }
@@ -60,13 +60,13 @@ public final class HttpService {
     return transports;
   }
 
-  /** Returns the longest body that any request may have. */
+  /** Returns the highest body size limit of any request. */
   int bodyMax(NettyLoop loop) {
     int most = Math.max(settings.bodySize(), routes.bodySize());
     return transports.isEmpty() ? most : Math.max(most, loop.messageSize());
   }
 
-  /** Returns the longest body of a request, which is short for who has not logged in. */
+  /** Returns a request's body size limit, which is lower before login. */
   int bodyMax(NettyLoop loop, String target) {
     for (HttpTransports<?> kind : transports) {
       if (kind.serves(target)) {
@@ -78,7 +78,7 @@ public final class HttpService {
         : Math.max(routes.bodySize(), Math.min(settings.bodySize(), loop.helloSize()));
   }
 
-  /** Ends what outlives connections: the HTTP transports. */
+  /** Closes the HTTP transports, which outlive connections. */
   public void close() {
     transports.forEach(HttpTransports::close);
   }

@@ -11,24 +11,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an HTTP listener behaves.
+ * The settings of an HTTP listener.
  *
- * @param webSocketPath where WebSockets are upgraded, such as {@code /ws}; empty for nowhere
- * @param origins whose pages may connect and call: origins such as {@code https://example.com}, in
- *     which {@code *} stands for any characters
- * @param longPoll WAMP over HTTP requests; null when switched off
- * @param eventStream WAMP over HTTP requests and server-sent events; null when switched off
- * @param http2 HTTP/2 beside HTTP/1.1; null when switched off
+ * @param webSocketPath the WebSocket path, such as {@code /ws}; empty for none
+ * @param origins the allowed origins, such as {@code https://example.com}; {@code *} matches any
+ *     characters
+ * @param longPoll WAMP over HTTP requests; null if disabled
+ * @param eventStream WAMP over HTTP requests and server-sent events; null if disabled
+ * @param http2 HTTP/2 in addition to HTTP/1.1; null if disabled
  * @param compression compression of WebSocket messages
  * @param batched whether the batched subprotocols are offered
- * @param keptHeaders lower-case names of the headers of the upgrade that authenticators see; {@code
- *     *} for all
- * @param bodySize the longest request body, in octets
- * @param requestTimeout how long a client may take to send a request; one with a long body has more
- *     time while the body goes on
+ * @param keptHeaders lower-case names of the handshake headers that authenticators see; {@code *}
+ *     for all
+ * @param bodySize the maximum request body, in bytes
+ * @param requestTimeout how long a client may take to send a request; extended while a body keeps
+ *     arriving
  * @param idleTimeout how long a connection stays open between requests
- * @param strangers whether {@code origins} was chosen, and what counts otherwise
- * @param extraPaths further paths at which WebSockets are upgraded; {@code *} for all
+ * @param strangers whether {@code origins} was configured, and the policy if it was not
+ * @param extraPaths further WebSocket paths; {@code *} for all
  */
 public record HttpSettings(
     String webSocketPath,
@@ -45,22 +45,22 @@ public record HttpSettings(
     Strangers strangers,
     Set<String> extraPaths) {
 
-  /** What is done with pages that {@code origins} admits only because nobody has chosen it. */
+  /** The policy for web pages that only the default value of {@code origins} allows. */
   public enum Strangers {
-    /** It was chosen: whom it admits may connect. */
+    /** {@code origins} was configured, and every page that it allows can connect. */
     CHOSEN,
     /**
-     * Only pages of this machine and of the router's own address may do anything, and those that
-     * {@code origins} names.
+     * Only local pages, pages from the router's own address, and explicitly listed origins are
+     * allowed.
      */
     REFUSED,
     /**
-     * The same for a listener that only this machine reaches. It has to be called by an address or
-     * by a name of this machine as well, since a stranger can have a name of a page lead here.
+     * Like {@code REFUSED}, for a loopback-only listener. To prevent DNS rebinding, {@code Host}
+     * must also be an IP address or a local name.
      */
     REFUSED_BY_NAME,
     /**
-     * Others may connect as well; they are told to the authenticator, which may want a proof:
+     * Other pages can connect too, but the authenticator sees them and may require credentials:
      * {@link io.starling.router.port.Origin#stranger}.
      */
     TOLD;
@@ -100,7 +100,7 @@ public record HttpSettings(
         Set.of());
   }
 
-  /** Settings with origins that were chosen. */
+  /** Settings with explicitly configured origins. */
   public HttpSettings(
       String webSocketPath,
       List<String> origins,
@@ -161,15 +161,14 @@ public record HttpSettings(
   /**
    * Compression of WebSocket messages.
    *
-   * @param enabled whether it is agreed to when a client offers it
-   * @param sizeMin the size in octets from which messages are compressed
+   * @param enabled whether a client's offer is accepted
+   * @param sizeMin the smallest message to compress, in bytes
    */
   public record Compression(boolean enabled, int sizeMin) {
 
     /** On for messages of 1 KiB and more. */
     public static final Compression DEFAULT = new Compression(true, 1024);
 
-    /** Never. */
     public static final Compression OFF = new Compression(false, Integer.MAX_VALUE);
   }
 
@@ -177,7 +176,7 @@ public record HttpSettings(
    * WAMP over HTTP requests, for networks that break WebSocket (WAMP, "HTTP Longpoll Transport").
    *
    * @param path begins with a slash and does not end with one
-   * @param receiveTimeout below the time that clients and proxies wait for an answer
+   * @param receiveTimeout must be below the response timeouts of clients and proxies
    */
   public record LongPoll(
       @Key(fallback = "true", doc = "Accepts [long-poll](protocol.md#wamp-over-plain-http).")
@@ -208,26 +207,25 @@ public record HttpSettings(
               doc = "Maximum number of open transports on the listener.")
           int transportsMax) {
 
-    /** The defaults. */
     public static final LongPoll DEFAULT = Schema.defaults(LongPoll.class);
 
-    /** Makes settings of a transport that is switched on. */
+    /** Creates enabled settings. */
     public LongPoll(String path, Duration receiveTimeout, Duration idleTimeout, int transportsMax) {
       this(true, path, receiveTimeout, idleTimeout, transportsMax);
     }
 
-    /** Refuses what is no path with a {@link ConfigException}. */
+    /** Throws {@link ConfigException} for an invalid path. */
     public LongPoll {
       Paths.check(path, "/wamp/longpoll");
     }
   }
 
   /**
-   * WAMP over HTTP requests and server-sent events, as Bondy has it.
+   * WAMP over HTTP requests and server-sent events, compatible with Bondy.
    *
    * @param path begins with a slash and does not end with one
-   * @param keepAlive below the time after which proxies close silent connections
-   * @param replayBytes for each transport; zero when nothing is kept
+   * @param keepAlive must be below the idle timeout of proxies
+   * @param replayBytes per transport; zero keeps nothing
    */
   public record EventStream(
       @Key(
@@ -267,16 +265,15 @@ public record HttpSettings(
               doc = "Maximum number of open transports on the listener.")
           int transportsMax) {
 
-    /** The defaults. */
     public static final EventStream DEFAULT = Schema.defaults(EventStream.class);
 
-    /** Makes settings of a transport that is switched on. */
+    /** Creates enabled settings. */
     public EventStream(
         String path, Duration keepAlive, Duration idleTimeout, int replayBytes, int transportsMax) {
       this(true, path, keepAlive, idleTimeout, replayBytes, transportsMax);
     }
 
-    /** Refuses what is no path with a {@link ConfigException}. */
+    /** Throws {@link ConfigException} for an invalid path. */
     public EventStream {
       Paths.check(path, "/wamp/sse");
     }
@@ -302,18 +299,17 @@ public record HttpSettings(
               doc = "Maximum number of open streams per connection.")
           int streamsMax) {
 
-    /** The defaults. */
     public static final Http2 DEFAULT = Schema.defaults(Http2.class);
 
-    /** Makes settings of HTTP/2 that is switched on. */
+    /** Creates enabled settings. */
     public Http2(int streamsMax) {
       this(true, streamsMax);
     }
   }
 
   /**
-   * The paths of HTTP transports. It is a class of its own, so that the defaults of a transport do
-   * not wait for those of the listener, which have them.
+   * Validates the paths of HTTP transports. A separate class avoids a static initialization cycle
+   * between the transports' defaults and the listener's.
    */
   private static final class Paths {
     private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._~-]+)+");
@@ -327,7 +323,6 @@ public record HttpSettings(
     }
   }
 
-  /** Returns the same settings with other WebSockets. */
   public HttpSettings withWebSockets(String path, Compression compressed, boolean areBatched) {
     return new HttpSettings(
         path,
@@ -345,7 +340,7 @@ public record HttpSettings(
         extraPaths);
   }
 
-  /** Returns the same settings with other transports; null switches one off. */
+  /** Returns a copy with other transports. Null disables one. */
   public HttpSettings withTransports(
       @Nullable LongPoll polling, @Nullable EventStream streaming, @Nullable Http2 multiplexing) {
     return new HttpSettings(
@@ -364,12 +359,10 @@ public record HttpSettings(
         extraPaths);
   }
 
-  /** Returns the same settings with another time for a request. */
   public HttpSettings withRequestTimeout(Duration other) {
     return withTimeouts(other, idleTimeout);
   }
 
-  /** Returns the same settings with another time between requests. */
   public HttpSettings withIdleTimeout(Duration other) {
     return withTimeouts(requestTimeout, other);
   }
@@ -391,7 +384,7 @@ public record HttpSettings(
         extraPaths);
   }
 
-  /** Returns the same settings for other web pages. */
+  /** Returns a copy with other allowed origins. */
   public HttpSettings withPages(List<String> named, Strangers others) {
     return new HttpSettings(
         webSocketPath,
@@ -435,7 +428,7 @@ public record HttpSettings(
         && (path.equals(webSocketPath) || extraPaths.contains(path) || extraPaths.contains("*"));
   }
 
-  /** Copies its lists; what is switched off is not there. */
+  /** Copies the collections, and replaces disabled transports with null. */
   public HttpSettings {
     longPoll = longPoll != null && longPoll.enabled() ? longPoll : null;
     eventStream = eventStream != null && eventStream.enabled() ? eventStream : null;

@@ -26,19 +26,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP transports of one kind that a listener has: sessions of clients that send with one
- * request for each message or batch.
+ * A listener's HTTP transports of one kind. Their clients send one request per message or batch.
  *
  * <pre>
  *   POST path/open         {"protocols": [...]}  200 {"protocol": chosen, "transport": id}
  *   POST path/ID/send      a message or a batch  2xx, 400 when it is malformed
- *        path/ID/receive                         how, is in the subclasses
+ *        path/ID/receive                         see the subclasses
  *   POST path/ID/close                           2xx
  * </pre>
  *
  * <p>Errors are {@code {"error": code, "code": code, "message": text}}, with Bondy's codes. A
- * transport that is unknown, ended, of another listener or of another client certificate is 404.
- * Scripts of web pages are admitted by the origins that WebSockets are admitted by.
+ * transport that is unknown, has ended, or belongs to another listener or client certificate yields
+ * 404. The allowed origins are the same as for WebSockets.
  *
  * <p>Threads: safe for all loops.
  */
@@ -50,7 +49,7 @@ abstract class HttpTransports<L extends HttpLink> {
 
   private record Transport<L>(L link, @Nullable String certificate) {}
 
-  /** A protocol that was chosen. */
+  /** A negotiated subprotocol. */
   interface Choice<L extends HttpLink> {
 
     /** Returns the name that the client offered. */
@@ -78,28 +77,28 @@ abstract class HttpTransports<L extends HttpLink> {
     this.perAddress = perAddress;
   }
 
-  /** Returns the method of requests that receive. */
+  /** Returns the HTTP method of {@code receive} requests. */
   abstract HttpMethod receiving();
 
-  /** Returns the status of what is done and has nothing to tell. */
+  /** Returns the status of a successful response without a body. */
   abstract HttpResponseStatus doneStatus();
 
-  /** Chooses what is spoken by the client's preference; null when nothing it offers is. */
+  /** Chooses the client's most preferred supported subprotocol, or null. */
   abstract @Nullable Choice<L> choose(List<String> offered, ConnectionInfo connectionInfo);
 
-  /** Sends messages to a client that asks for them. */
+  /** Serves a {@code receive} request. */
   abstract void receive(L link, Caller caller);
 
   boolean serves(String path) {
     return path.startsWith(prefix);
   }
 
-  /** Returns whether a path is the one for new clients. */
+  /** Returns whether a request to this path opens a new transport. */
   boolean opens(String path) {
     return path.equals(prefix + OPEN);
   }
 
-  /** Returns whether a path is one of a client that has logged in. */
+  /** Returns whether the path names a transport whose client has logged in. */
   boolean hasLoggedIn(String path) {
     int slash = path.indexOf('/', prefix.length());
     Transport<L> found = slash < 0 ? null : transports.get(path.substring(prefix.length(), slash));
@@ -183,7 +182,7 @@ abstract class HttpTransports<L extends HttpLink> {
     }
   }
 
-  /** Counts one more; when there are too many it is refused and not counted. */
+  /** Counts a new transport. At a limit, it refuses the request instead and returns false. */
   private boolean enter(Caller caller, ConnectionInfo connectionInfo) {
     if (count.incrementAndGet() > transportsMax) {
       count.decrementAndGet();
@@ -267,7 +266,7 @@ abstract class HttpTransports<L extends HttpLink> {
               "the message is too long"));
       return;
     }
-    // One piece of memory, which the router may keep parts of.
+    // Copies into one contiguous buffer, because the router may keep slices of it.
     link.send(loop.newBuffer(size).writeBytes(content, content.readerIndex(), size), caller);
   }
 
@@ -286,7 +285,7 @@ abstract class HttpTransports<L extends HttpLink> {
     return new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body);
   }
 
-  /** Who sent a request. */
+  /** The sender of one request, and the responses that it can get. */
   static class Caller implements HttpLink.Request {
 
     final HttpExchange exchange;
@@ -322,7 +321,7 @@ abstract class HttpTransports<L extends HttpLink> {
               "this transport id is unknown or has expired; open a new transport"));
     }
 
-    /** What a browser asks before it lets a script of another origin send requests. */
+    /** Responds to a CORS preflight request. */
     void preflight(HttpMethod method) {
       FullHttpResponse response = response(HttpResponseStatus.NO_CONTENT, Unpooled.EMPTY_BUFFER);
       HttpHeaders headers = response.headers();
@@ -338,7 +337,7 @@ abstract class HttpTransports<L extends HttpLink> {
       exchange.respond(response);
     }
 
-    /** Adds what all responses have. */
+    /** Adds the cache and CORS headers. */
     void decorate(HttpHeaders headers) {
       headers.set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE);
       if (origin != null) {

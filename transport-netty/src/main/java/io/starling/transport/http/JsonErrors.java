@@ -10,12 +10,12 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
 
-/** Responses that say in JSON why a request is not served. */
+/** Error responses in JSON. */
 final class JsonErrors {
 
   private JsonErrors() {}
 
-  /** As those of WAMP over HTTP are: {@code {"error": code, "code": code, "message": text}}. */
+  /** The format of WAMP over HTTP: {@code {"error": code, "code": code, "message": text}}. */
   static FullHttpResponse ofTransports(HttpResponseStatus status, String code, String text) {
     return json(
         status,
@@ -28,9 +28,7 @@ final class JsonErrors {
             + "}");
   }
 
-  /**
-   * As those of administration are: {@code {"code": code, "message": text, "description": text}}.
-   */
+  /** The admin API's format: {@code {"code": code, "message": text, "description": text}}. */
   static FullHttpResponse ofAdministration(HttpResponseStatus status, String code, String text) {
     return json(
         status,
@@ -48,7 +46,6 @@ final class JsonErrors {
     return '"' + escaped.replaceAll("\\p{Cntrl}", " ") + '"';
   }
 
-  /** Returns a response with a document of JSON. */
   static FullHttpResponse json(HttpResponseStatus status, String document) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *   POST path/ID/receive   200 with a message or a batch; 204 when none came
  * </pre>
  *
- * <p>Where the specification says "202 (no content)" the answer is 204, as Crossbar's: Autobahn|JS
- * takes 202 for a failure.
+ * <p>The specification says "202 (no content)". Like Crossbar, this responds with 204, because
+ * Autobahn|JS treats 202 as a failure.
  *
  * <p>Threads: safe for all loops.
  */

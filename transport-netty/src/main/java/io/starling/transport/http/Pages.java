@@ -13,12 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whose web pages may do what at a listener. A browser lets any page send requests to any address
- * that it reaches, the machine that it runs on included, and adds what it remembers of its user. It
- * says in {@code Origin} (RFC 6454) and {@code Sec-Fetch-Site} (Fetch Metadata) which page does so.
- * Requests without either are a program's, and are not judged; but one that calls a listener of
- * this machine by a name may be that of a page whose name leads here (DNS rebinding), of which a
- * browser says nothing.
+ * Decides which web pages may use a listener. A browser lets any page send requests to any
+ * reachable address, including localhost, and adds the user's credentials. It identifies the page
+ * in {@code Origin} (RFC 6454) and {@code Sec-Fetch-Site} (Fetch Metadata). Requests with neither
+ * header come from programs, and are not checked. The exception is a request to a local listener by
+ * host name: it may be a DNS rebinding attack, which the browser does not mark.
  *
  * <p>Threads: safe for all loops.
  */
@@ -42,14 +41,13 @@ final class Pages {
     this.settings = settings;
   }
 
-  /** Applies other origins to the requests that follow. */
+  /** Changes the allowed origins for later requests. */
   synchronized void allow(List<String> origins, Strangers strangers) {
     settings = settings.withPages(origins, strangers);
   }
 
   /**
-   * Returns whether a request may connect or call; a refusal is logged with the key that lets it
-   * in.
+   * Returns whether a request may connect or call. A refusal logs the setting that would allow it.
    */
   boolean admit(HttpHeaders headers, ConnectionInfo connectionInfo) {
     String page = page(headers);
@@ -63,8 +61,8 @@ final class Pages {
   }
 
   /**
-   * Returns whether a request may have what needs no login, such as a file or the metrics. This is
-   * only asked where strangers are refused, and then links from their pages may still be followed.
+   * Returns whether a request may read a resource without a login, such as a file or the metrics.
+   * Only listeners that refuse foreign pages restrict this, and they still allow links from them.
    */
   boolean admitVisit(HttpHeaders headers, ConnectionInfo connectionInfo) {
     return !settings.strangers().areRefused()
@@ -80,7 +78,9 @@ final class Pages {
         || refuse(page, connectionInfo);
   }
 
-  /** A WebSocket of a page always has an origin. */
+  /**
+   * Checks {@code Host} against DNS rebinding. A page's WebSocket has an origin to check instead.
+   */
   private boolean admitName(HttpHeaders headers, ConnectionInfo connectionInfo) {
     String host = headers.get(HttpHeaderNames.HOST);
     return settings.strangers() != Strangers.REFUSED_BY_NAME
@@ -104,11 +104,11 @@ final class Pages {
   }
 
   /**
-   * Lets a page read why its request was refused before anybody else has looked at it, if the page
-   * may send requests. When the headers are too long, or the first line, nobody knows which page it
-   * is: any may learn how long they can be, but where strangers read nothing at all.
+   * Adds CORS headers to an error from before routing, so that an allowed page can read it. If the
+   * request line or the headers are too long, the origin is unknown. Any page may then read the
+   * error, unless the listener refuses foreign pages.
    *
-   * @param request the headers; none when they are not known
+   * @param request the request's headers; empty if they are unknown
    */
   void letRead(HttpHeaders answer, HttpHeaders request) {
     String origin = request.get(HttpHeaderNames.ORIGIN);
@@ -125,10 +125,10 @@ final class Pages {
   }
 
   /**
-   * Returns whether a page makes a request that is neither the router's own nor named. What a
-   * browser adds by itself, whichever page asks, proves nothing then: a certificate, or a
-   * remembered password. Links are followed by people, as cookies that are {@code SameSite=Lax}
-   * have it.
+   * Returns whether the request comes from a page that is neither the router's own nor explicitly
+   * listed. Credentials that the browser adds by itself, such as a certificate or a cached
+   * password, then prove nothing. Following a link is not foreign, as with {@code SameSite=Lax}
+   * cookies.
    */
   boolean isForeign(HttpHeaders headers, ConnectionInfo connectionInfo) {
     String page = page(headers);
@@ -142,9 +142,9 @@ final class Pages {
   }
 
   /**
-   * Tells who has arrived, with the page of a stranger, if it is one's.
+   * Returns the connection info, marked with the origin if a foreign page sent the request.
    *
-   * @param isWebSocket whether it becomes a WebSocket, whose headers no script can write
+   * @param isWebSocket whether it is a WebSocket handshake, whose headers scripts cannot set
    */
   ConnectionInfo arrived(HttpHeaders headers, ConnectionInfo connectionInfo, boolean isWebSocket) {
     String page = page(headers);
@@ -160,19 +160,18 @@ final class Pages {
   }
 
   /**
-   * Returns whether a page calls where it is from, as a proxy serves it: no stranger's name can
-   * lead here then, since the certificate would be that of somebody else.
+   * Returns whether this is a same-origin request of an HTTPS page, for example through a proxy.
+   * DNS rebinding is then impossible, because the certificate would not match.
    */
   private static boolean isOwnByTls(String page, HttpHeaders headers) {
     return page.startsWith("https://") && headers.contains(SITE, SAME_ORIGIN, true);
   }
 
-  // Which page it is.
+  // Identifying the page.
 
   /**
-   * Returns the origin of the page that makes a request, as far as a browser tells it: {@value
-   * #HIDDEN} when it hides that. Null for programs, for people who have typed the address, and for
-   * images, links and the like of pages that the browser has from the same address.
+   * Returns the origin of the requesting page, or {@value #HIDDEN} if the browser hides it. Returns
+   * null for programs, for typed addresses, and for same-origin images, links and similar requests.
    */
   private static @Nullable String page(HttpHeaders headers) {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
@@ -186,7 +185,7 @@ final class Pages {
     return host < 3 ? HIDDEN : path < 0 ? referer : referer.substring(0, path);
   }
 
-  /** Returns whether somebody follows a link, and sees what comes of it. */
+  /** Returns whether the request is a top-level navigation, such as a followed link. */
   static boolean isLink(HttpHeaders headers) {
     return !headers.contains(HttpHeaderNames.ORIGIN)
         && headers.contains("sec-fetch-mode", "navigate", true)
@@ -194,15 +193,14 @@ final class Pages {
   }
 
   /**
-   * Returns whether a page is of this machine, of an installed app, or of the address that it
-   * connects to, be it that of another machine in the same network. A name with a dot may be
-   * anybody's, who can have it lead here (DNS rebinding); one without is of the network, as in
-   * containers.
+   * Returns whether a page comes from this machine, from an installed app, or from the host that it
+   * connects to. That host must be an IP address or a name without a dot, as in container networks.
+   * An attacker could point a name with a dot here (DNS rebinding).
    */
   static boolean isLocal(String origin, @Nullable String host) {
     int end = origin.indexOf("://");
     if (end < 0) {
-      return false; // "null" is that of any page that hides where it is from.
+      return false; // Any page can hide its origin as "null".
     }
     String scheme = origin.substring(0, end).toLowerCase(Locale.ROOT);
     if (!scheme.equals("http") && !scheme.equals("https")) {
@@ -221,9 +219,9 @@ final class Pages {
   }
 
   /**
-   * Returns whether a name leads to this machine, or to what it is for a container on it, without
-   * that a stranger could have it do so. Browsers do not tell of pages that call 0.0.0.0, which
-   * leads to loopback, too.
+   * Returns whether a host is safe from DNS rebinding: an IP address, or a local or container name.
+   * The exception is 0.0.0.0, which also reaches loopback, but for which browsers do not identify
+   * the page.
    */
   static boolean isOfThisMachine(String host) {
     InetAddress address = address(host);
@@ -236,7 +234,7 @@ final class Pages {
     return host.equals("localhost") || host.endsWith(".localhost");
   }
 
-  /** Returns a host without its port and the brackets of IPv6. */
+  /** Strips the port and IPv6 brackets. */
   private static String name(String host) {
     String lower = host.strip().toLowerCase(Locale.ROOT);
     if (lower.startsWith("[")) {
@@ -255,13 +253,13 @@ final class Pages {
     }
   }
 
-  // What origins says.
+  // Matching the configured origins.
 
   private boolean isListed(String page) {
     return settings.origins().stream().anyMatch(pattern -> matches(page, pattern));
   }
 
-  /** Returns whether a page is listed, and not only by an asterisk for all. */
+  /** Returns whether an origin is listed by a pattern other than a lone asterisk. */
   private boolean isNamed(String page) {
     return settings.origins().stream()
         .anyMatch(pattern -> !pattern.equals(ANY) && matches(page, pattern));
@@ -273,7 +271,7 @@ final class Pages {
         .anyMatch(pattern -> matches(host, name(pattern.substring(pattern.indexOf("://") + 3))));
   }
 
-  /** Returns whether a text matches a pattern, in which an asterisk stands for anything. */
+  /** Matches without regard to case. An asterisk matches any characters. */
   private static boolean matches(String text, String pattern) {
     return matchesExactly(text.toLowerCase(Locale.ROOT), pattern.toLowerCase(Locale.ROOT));
   }
@@ -298,7 +296,7 @@ final class Pages {
     return origin.length() - at >= last.length() && origin.endsWith(last);
   }
 
-  /** Returns what a client wrote, cut short. */
+  /** Truncates an origin, whose length the client controls. */
   private static String shortened(String origin) {
     return origin.length() > LOGGED_LENGTH ? origin.substring(0, LOGGED_LENGTH) + "..." : origin;
   }

@@ -175,7 +175,7 @@ final class RequestDispatcher {
     }
   }
 
-  /** Returns whether somebody has opened the URL for clients in a browser. */
+  /** Returns whether a person has opened the WebSocket URL in a browser. */
   private static boolean isVisit(FullHttpRequest request) {
     String accepted = request.headers().get(HttpHeaderNames.ACCEPT);
     return accepted != null

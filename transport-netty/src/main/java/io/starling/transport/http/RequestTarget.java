@@ -3,14 +3,14 @@ package io.starling.transport.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 
-/** The forms in which a request names what it is for (RFC 9112, section 3.2). */
+/** Handles the forms of a request target (RFC 9112, section 3.2). */
 final class RequestTarget {
 
   private RequestTarget() {}
 
   /**
-   * Makes a request that names a whole URL, as proxies write it, name the path alone. The URL's
-   * host takes the place of the header {@code Host}, which does not count then.
+   * Converts an absolute-form target, as proxies send it, to a path. The URL's host replaces the
+   * {@code Host} header.
    */
   static void toOriginForm(HttpRequest request) {
     String target = request.uri();
@@ -27,7 +27,7 @@ final class RequestTarget {
     request.headers().set(HttpHeaderNames.HOST, target.substring(host, end));
   }
 
-  /** Returns where the host of a URL begins, or -1 when the target is none. */
+  /** Returns the index of the host, or -1 if the target is not an absolute URL. */
   private static int hostStart(String target) {
     for (String scheme : new String[] {"http://", "https://", "ws://", "wss://"}) {
       if (target.regionMatches(true, 0, scheme, 0, scheme.length())) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 final class RequestsAhead implements HeldInput.Reader<FullHttpRequest> {
 
-  /** What the objects of a small request take, in bytes. */
+  /** The object overhead of a small request, in bytes. */
   private static final int REQUEST = 1 << 10;
 
   private final NettyLoop loop;
@@ -59,7 +59,7 @@ final class RequestsAhead implements HeldInput.Reader<FullHttpRequest> {
     return hasRoom;
   }
 
-  /** Serves the waiting requests, until a response takes its time. */
+  /** Serves the waiting requests, until one responds asynchronously. */
   void proceed() {
     held.proceed();
   }
@@ -69,7 +69,7 @@ final class RequestsAhead implements HeldInput.Reader<FullHttpRequest> {
   }
 
   void discard() {
-    held.end(() -> {}); // The connection can take no refusal either.
+    held.end(() -> {}); // A closed connection gets no refusal either.
     held.discard();
   }
 
@@ -89,7 +89,7 @@ final class RequestsAhead implements HeldInput.Reader<FullHttpRequest> {
     return bytesOf(request);
   }
 
-  /** Returns what a request takes while it waits. */
+  /** Returns the memory of a waiting request. */
   static int bytesOf(FullHttpRequest request) {
     return Math.max(REQUEST, RequestHeadMemory.of(request)) + request.content().readableBytes();
   }

@@ -34,14 +34,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: its state is confined to the connection's loop. Other threads' calls are passed
  * there.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 final class ResponseWriter {
 
   /** The account for a piece of a response. */
   enum Payer {
     /** {@code limits.outbound-size}. */
     OUTBOUND_LIMIT,
-    /** The connection's account, for writers that wait for each piece to leave. */
+    /** The connection's account, for writers that wait until each piece is sent. */
     CONNECTION,
     /** The queue of a WAMP session, which has charged the piece already. */
     SESSION
@@ -52,7 +52,7 @@ final class ResponseWriter {
   private final Channel channel;
   private final UnreadResponses unread;
 
-  /** Runs when the client goes before the current request has been answered. */
+  /** Runs if the client disconnects before the current response is complete. */
   private @Nullable Runnable abandoned;
 
   /** Follows the current request's response. */
@@ -93,7 +93,7 @@ final class ResponseWriter {
   /**
    * Responds to the current request; from any thread.
    *
-   * @param delivery is told whether the response was handed to the network; null if nobody asks
+   * @param delivery learns whether the response was handed to the network; may be null
    */
   void respond(FullHttpResponse response, HttpLink.@Nullable Delivery delivery) {
     onLoop(
@@ -116,7 +116,7 @@ final class ResponseWriter {
             && request.decoderResult().isSuccess()
             && !response.headers().contains(HttpHeaderNames.CONNECTION, "close", true);
     boolean isHead = request.method().equals(HttpMethod.HEAD);
-    // Without its body, an answer has the length that it would have with it, if that is known.
+    // A HEAD or 304 response keeps the length of the omitted body, if that is known.
     if (response.content().isReadable()
         || !(isHead || response.status().equals(HttpResponseStatus.NOT_MODIFIED))) {
       HttpUtil.setContentLength(response, response.content().readableBytes());
@@ -171,7 +171,7 @@ final class ResponseWriter {
     }
   }
 
-  // Responses that come in pieces. Each names its request: it may not be the current one any more.
+  // Streamed responses. Each call names its request, which may no longer be the current one.
 
   /** Begins a response; from any thread. */
   void begin(FullHttpRequest request, HttpResponse head) {
@@ -194,7 +194,7 @@ final class ResponseWriter {
   /**
    * Writes a piece of a response; from any thread.
    *
-   * @param payer where the piece is charged until it has left
+   * @param payer where the piece is charged until it is sent
    */
   void write(FullHttpRequest request, ByteBuf octets, HttpLink.Delivery delivery, Payer payer) {
     HttpContent piece = new DefaultHttpContent(octets);
@@ -216,9 +216,7 @@ final class ResponseWriter {
         () -> drop(piece, delivery));
   }
 
-  /**
-   * Closes the connection when a piece that was written does not leave in time; from any thread.
-   */
+  /** Closes the connection if a written piece is not sent in time; from any thread. */
   void closeIfStalled(CompletableFuture<Boolean> sent) {
     onLoop(() -> watch(sent), () -> {});
   }
@@ -234,7 +232,7 @@ final class ResponseWriter {
 
   private void closeStalled(CompletableFuture<Boolean> sent) {
     if (loop.vanishedPeers().hasTaken(channel, loop.unfinishedTimeout())) {
-      watch(sent); // The kernel takes more only when a third of what it has is gone: a megabyte.
+      watch(sent); // The kernel accepts more only after a third of its buffer (1 MB) drains.
     } else {
       loop.counters().add(TransportCounter.UNFINISHED_STALLED);
       channel.close();
@@ -252,7 +250,7 @@ final class ResponseWriter {
         () -> {});
   }
 
-  /** Closes the connection when it still serves a request; from any thread. */
+  /** Closes the connection if it is still serving this request; from any thread. */
   void cut(FullHttpRequest request) {
     onLoop(
         () -> {
@@ -263,19 +261,19 @@ final class ResponseWriter {
         () -> {});
   }
 
-  @SuppressWarnings("ReferenceEquality") // This request, not one like it.
+  @SuppressWarnings("ReferenceEquality") // Identity is intended.
   private boolean isServed(FullHttpRequest request) {
     return connection.current() == request && channel.isActive();
   }
 
-  /** The end of a body can only be told by chunks or by closing. */
+  /** HTTP/1.0 has no chunked encoding, so closing the connection marks the end of the body. */
   private boolean isKept(FullHttpRequest request) {
     return request.protocolVersion().equals(HttpVersion.HTTP_1_1)
         && HttpUtil.isKeepAlive(request)
         && connection.takesMore();
   }
 
-  /** Does something on the loop, or otherwise when that has ended. */
+  /** Runs {@code work} on the loop, or {@code otherwise} if the loop has stopped. */
   private void onLoop(Runnable work, Runnable otherwise) {
     if (loop.eventLoop().inEventLoop()) {
       work.run();
@@ -289,8 +287,8 @@ final class ResponseWriter {
   }
 
   /**
-   * Runs something when the client goes before it has the whole answer to a request; from any
-   * thread. What is too late for that is done at once.
+   * Runs an action if the client disconnects before the response is complete; from any thread. It
+   * runs at once if the request is no longer being served.
    */
   void onAbandoned(FullHttpRequest request, Runnable action) {
     onLoop(

@@ -40,9 +40,8 @@ public final class SentEvents {
   /**
    * Begins the response.
    *
-   * @param headers besides those that all such responses have
-   * @param waitingMax how many octets may wait for a client that does not read; one that lets more
-   *     wait is cut off
+   * @param headers additional headers
+   * @param waitingMax the maximum bytes queued for a slow client, which is disconnected above that
    */
   public static SentEvents begin(HttpExchange exchange, HttpHeaders headers, long waitingMax) {
     HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
@@ -56,7 +55,7 @@ public final class SentEvents {
   public static void setHeaders(HttpHeaders headers) {
     headers.set(HttpHeaderNames.CONTENT_TYPE, MEDIA_TYPE);
     headers.set(HttpHeaderNames.CACHE_CONTROL, "no-store");
-    // Proxies that buffer answers would keep the events back.
+    // A buffering proxy would delay the events.
     headers.set("x-accel-buffering", "no");
   }
 
@@ -68,14 +67,14 @@ public final class SentEvents {
   /**
    * Sends an event.
    *
-   * @param id what the client names when it comes back, or null
-   * @param data without line breaks, as JSON is written here
+   * @param id the id that the client sends when it reconnects, or null
+   * @param data must have no line breaks, which holds for the router's JSON
    */
   public void send(@Nullable String id, String data) {
     write(event(id, data));
   }
 
-  /** Sends what means nothing, so that nobody on the way takes the connection for dead. */
+  /** Sends an empty comment, so that proxies do not close the connection as idle. */
   public void keepAlive() {
     write(":\n\n");
   }

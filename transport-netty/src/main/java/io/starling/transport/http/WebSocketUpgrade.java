@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Judges requests to turn an HTTP connection into a WebSocket (RFC 6455, section 4.2). */
+/** Validates WebSocket handshakes (RFC 6455, section 4.2). */
 final class WebSocketUpgrade {
 
   private static final String VERSION = "13";
@@ -38,10 +38,9 @@ final class WebSocketUpgrade {
   private static final Refused NO_SUBPROTOCOL =
       new Refused(HttpResponseStatus.BAD_REQUEST, "none of the offered subprotocols is supported");
 
-  /** The verdict on a request. */
   sealed interface Verdict permits Agreed, Refused {}
 
-  /** The headers of the response that makes it a WebSocket, and what was agreed upon. */
+  /** An accepted handshake: the response headers, and the installer of the negotiated protocol. */
   record Agreed(HttpHeaders headers, Installer installer) implements Verdict {}
 
   /** Adds the link of the agreed subprotocol to the end of a pipeline, and starts it. */
@@ -57,7 +56,7 @@ final class WebSocketUpgrade {
    */
   record Endpoint(HttpSettings settings, Pages pages, @Nullable StreamProtocol protocol) {}
 
-  /** Why it does not become one. */
+  /** A refused handshake. */
   record Refused(HttpResponseStatus status, String reason, Map<AsciiString, String> headers)
       implements Verdict {
 
@@ -102,7 +101,7 @@ final class WebSocketUpgrade {
     return verdict;
   }
 
-  /** Judges a request on a stream of HTTP/2, which needs no proof (RFC 8441, section 5). */
+  /** Validates a handshake on an HTTP/2 stream, which has no key (RFC 8441, section 5). */
   static Verdict judgeStream(
       HttpHeaders headers,
       ConnectionInfo connectionInfo,
@@ -116,7 +115,7 @@ final class WebSocketUpgrade {
             Map.of(HttpHeaderNames.SEC_WEBSOCKET_VERSION, VERSION));
   }
 
-  /** Returns what applies in all versions of HTTP. */
+  /** Runs the checks that all HTTP versions share. */
   private static Verdict judge(
       HttpHeaders headers,
       ConnectionInfo connectionInfo,
@@ -206,7 +205,7 @@ final class WebSocketUpgrade {
     }
   }
 
-  /** Proves that the request was understood (RFC 6455, section 4.2.2); SHA-1 is its choice. */
+  /** Computes {@code Sec-WebSocket-Accept}. RFC 6455, section 4.2.2, requires SHA-1. */
   static String accept(String key) {
     byte[] digest = Hashes.digest("SHA-1").digest((key + GUID).getBytes(StandardCharsets.US_ASCII));
     return Base64.getEncoder().encodeToString(digest);
