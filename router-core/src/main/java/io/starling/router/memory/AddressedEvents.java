@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Limits a topic's retained events that have receiver lists. */
 final class AddressedEvents {
 
-  /** How many a topic admits. */
+  /** Maximum number of such events that a topic admits. */
   static final int MAX = 8;
 
   /** Nodes and loops admit events concurrently, so together these can exceed the limit. */
@@ -20,10 +20,10 @@ final class AddressedEvents {
   private AddressedEvents() {}
 
   /**
-   * Removes the events beyond the limit that are no session's latest one, and then the oldest ones
-   * for session ids. Those sessions may have ended on any node, and must not fill the topic.
+   * Trims the list to the limit. It first removes events that are no session's latest, then the
+   * oldest events for session ids. Those sessions may have ended, and must not fill the topic.
    *
-   * @param entries events with receiver lists, the latest first
+   * @param entries events with receiver lists, newest first
    */
   static void trim(List<RetainedEntry> entries) {
     if (entries.size() <= MAX) {
@@ -76,7 +76,7 @@ final class AddressedEvents {
         || missNoOne(one, other, older, Receivers::excludeAuthid, Receivers::exclude);
   }
 
-  /** The two events may complement each other in one list, and each must be enough in the other. */
+  /** The two events may complement each other in one exclusion list, but not in both. */
   private static <T, U> boolean missNoOne(
       Receivers one,
       Receivers other,

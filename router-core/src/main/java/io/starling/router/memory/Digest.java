@@ -1,10 +1,10 @@
 package io.starling.router.memory;
 
 /**
- * What the entries of a realm come to, in parts: nodes that have the same entries have the same
- * digest, and where they differ, the parts tell which entries to look at.
+ * A hash of a realm's retained entries, split into buckets. Nodes with equal entries have equal
+ * digests, and a bucket that differs shows which entries to compare.
  *
- * <p>Threads: one writes at a time; who reads meanwhile may get a digest of the past.
+ * <p>Threads: one writer at a time; a concurrent reader may get a stale digest.
  */
 final class Digest {
 
@@ -13,7 +13,7 @@ final class Digest {
 
   private final long[] parts = new long[PARTS];
 
-  /** Adds an entry, or takes it out again. */
+  /** Adds an entry, or removes it if it was added before. */
   void toggle(RetainedEntry entry) {
     long hash = hash(entry);
     parts[part(hash)] ^= hash;
@@ -23,7 +23,7 @@ final class Digest {
     return parts.clone();
   }
 
-  /** Returns whether an entry is in a part that another node has otherwise. */
+  /** Returns whether an entry's bucket differs in another node's digest. */
   boolean isSuspect(RetainedEntry entry, long[] other) {
     int part = part(hash(entry));
     return other.length != PARTS || other[part] != parts[part];
@@ -33,7 +33,7 @@ final class Digest {
     return (int) (hash >>> 56);
   }
 
-  /** An event and the mark that it was forgotten have the same. */
+  /** An event and a tombstone with the same stamp and revision have the same hash. */
   private static long hash(RetainedEntry entry) {
     long hash = (entry.stamp() ^ ((long) entry.topic().hashCode() << 32)) * MIX;
     hash = ((hash ^ hash >>> 32) + entry.revision()) * MIX;

@@ -22,20 +22,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A publication that is remembered after its delivery. It refers to no session and to no buffer
- * that somebody has to release, so it may be forgotten at any time and by anybody. Immutable.
+ * A publication that is stored after its delivery. It references no session and no buffer that
+ * needs releasing, so any thread can drop it at any time. Immutable.
  *
  * @param id the publication id
  * @param topic the topic published to
- * @param publisher the session id of the publisher
- * @param excludePublisher whether the publisher's own session is left out
+ * @param publisher the publisher's session id
+ * @param excludePublisher whether the publisher's own session is excluded
  * @param receivers the black and white lists
- * @param disclosed who published, for subscribers to see, or null
- * @param trustlevel how far the realm trusted who published, -1 when it does not say
+ * @param disclosed the publisher's identity for subscribers, or null
+ * @param trustlevel the publisher's trust level, or -1 if the realm assigns none
  * @param passthru payload passthru attributes, or null
  * @param attributes the custom attributes that the realm relays
  * @param payload the payload, {@linkplain Payload#onHeap() on the heap}
- * @param name what a history on disk recognises a repetition by after a restart, or null
+ * @param name the id by which a durable history recognizes a duplicate after a restart, or null
  * @param addressedMillis when it was published to a list of authids, in milliseconds since 1970; 0
  *     for an event without such a list
  */
@@ -86,7 +86,7 @@ public record KeptEvent(
   }
 
   /**
-   * Returns the event that another node has told, or this one has written down.
+   * Converts a message from another node or from disk.
    *
    * @param message with a payload {@linkplain Payload#onHeap() on the heap}
    */
@@ -109,12 +109,12 @@ public record KeptEvent(
         .retainedAs(how);
   }
 
-  /** Returns the same with a name. */
+  /** Returns a copy with a deduplication id. */
   public KeptEvent named(Name given) {
     return copy(topic, given, addressedMillis);
   }
 
-  /** Returns the event with its publication time, which only an event for some authids keeps. */
+  /** Sets the publication time. Only an event with a list of eligible authids stores it. */
   public KeptEvent publishedAt(long unixMillis) {
     return receivers.eligibleAuthid() == null ? this : copy(topic, name, unixMillis);
   }
@@ -124,7 +124,7 @@ public record KeptEvent(
     return how == null ? this : publishedAt(Stamps.unixMillis(how.stamp()));
   }
 
-  /** Returns the event with an equal topic object that is kept anyway. */
+  /** Returns a copy that shares an existing, equal topic object to save memory. */
   KeptEvent sharing(Uri equalTopic) {
     return copy(equalTopic, name, addressedMillis);
   }
@@ -146,10 +146,10 @@ public record KeptEvent(
   }
 
   /**
-   * Returns the same for other nodes, which have had it or only keep it.
+   * Converts it to a message that other nodes retain without delivering it.
    *
-   * @param stamp its place among others
-   * @param millis for how long it is retained, 0 for ever
+   * @param stamp orders it among the topic's changes
+   * @param millis its time to live, or 0 for unlimited
    */
   public Published toNodes(Uri realm, long stamp, long millis) {
     return new Published(
@@ -163,9 +163,7 @@ public record KeptEvent(
         payload);
   }
 
-  /**
-   * Returns whether a session may receive it: the rules of a publication that is delivered at once.
-   */
+  /** Returns whether a session may receive it, by the same rules as a live event. */
   public boolean isFor(long session, Principal principal) {
     return !(excludePublisher && session == publisher) && isAddressedTo(session, principal);
   }
@@ -176,8 +174,8 @@ public record KeptEvent(
   }
 
   /**
-   * Returns whether it was addressed to authids before a user was created. That user inherits only
-   * the name of the intended receiver.
+   * Returns whether it was addressed to authids before a user was created. Such a user only shares
+   * its name with the intended receiver.
    */
   public boolean predates(long createdMillis) {
     return receivers.eligibleAuthid() != null && addressedMillis < createdMillis;
@@ -193,7 +191,7 @@ public record KeptEvent(
     return event(subscription, match, true, attributes);
   }
 
-  /** Returns the event for a subscription, with more custom attributes than it came with. */
+  /** Returns the event for a subscription, with additional custom attributes. */
   public Event with(Map<String, Object> more, long subscription, MatchPolicy match) {
     if (attributes.isEmpty()) {
       return event(subscription, match, false, more);
@@ -218,7 +216,7 @@ public record KeptEvent(
         payload);
   }
 
-  /** About how many bytes of memory it takes. */
+  /** Returns its approximate heap size in bytes. */
   public long bytes() {
     long nominal = nominalOptionBytes();
     return bytesWithoutOptions()

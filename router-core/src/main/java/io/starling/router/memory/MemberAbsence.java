@@ -8,9 +8,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which of a realm's topics a missing member may have a value for: those that had one here
- * when a link ended, or when this node started. Later topics are left out, so their number does not
- * matter.
+ * Tracks the topics for which a missing member may have a value: those that had one here when a
+ * link ended, or when this node started. Later topics are ignored, however many there are.
  *
  * <p>Threads: guarded by the lock of its {@link RetainedEvents}.
  */
@@ -65,7 +64,7 @@ final class MemberAbsence {
     return isOver;
   }
 
-  /** A cluster is whole without a member that has been down for a day, but that one can return. */
+  /** A cluster counts as whole without a member that is down for a day, but it can return. */
   private static boolean isComplete(RemoteRoutes nodes) {
     return nodes.isWhole()
         && nodes.nodes().stream()

@@ -41,19 +41,20 @@ public final class NamedPublications {
   /** Covers the retries of a webhook's sender, which come hours apart and are signed again. */
   static final Duration LONG_LIFETIME = Duration.ofDays(1);
 
-  /** Marks such an id in its publisher, which other nodes and histories keep with it. */
+  /** The publisher prefix of a long-lived id. Other nodes and histories store it with the id. */
   private static final String LONG_SCOPE = "\1";
 
   /**
-   * The PUBLISH option of a node's own session that repeats only its latest publications. Its value
-   * names a window, which keeps its newest {@link #WINDOW_IDS} ids for {@link #LONG_LIFETIME}.
+   * A PUBLISH option for the node's own sessions that retry only their latest publications. Its
+   * value names a window, which keeps its newest {@link #WINDOW_IDS} ids for {@link
+   * #LONG_LIFETIME}.
    */
   public static final String WINDOW_OPTION = "x_id_window";
 
   /** The PUBLISH option that keeps one user's sources of long ids apart, such as webhook paths. */
   public static final String SOURCE_OPTION = "x_id_source";
 
-  /** Starts the publisher of such an id. The hash of the source follows. */
+  /** The publisher prefix of an id with a source. The source's hash follows it. */
   private static final String SOURCE_SCOPE = LONG_SCOPE + "\3";
 
   private static final int SOURCE_END = SOURCE_SCOPE.length() + hash("").length();
@@ -73,7 +74,7 @@ public final class NamedPublications {
   /** Keeps the ids of such a session apart from the ids of a user with the same authid. */
   private static final String NODE_SCOPE = "\0";
 
-  /** More than a bridge sends in the seconds that another node goes back when it takes over. */
+  /** More than a bridge sends in the seconds that another node replays after a takeover. */
   private static final int BRIDGE_IDS_MAX = 100_000;
 
   /** Memory is reserved in steps. Every realm gets the first step, even from a full budget. */
@@ -82,11 +83,11 @@ public final class NamedPublications {
   /** An eviction frees this fraction of the ids, so that it is rarely needed. */
   private static final int EVICTED_PART = 128;
 
-  /** What is longer is remembered by its hash. */
+  /** Longer ids are stored as a hash. */
   private static final int TEXT_MAX = 64;
 
   /**
-   * Names a publication.
+   * A deduplication id, with its scope and topic.
    *
    * @param publisher the scope of the id, usually the authid
    * @param text chosen by the publisher
@@ -94,8 +95,8 @@ public final class NamedPublications {
   public record Name(String publisher, Uri topic, String text) {
 
     /**
-     * Returns the name by which a publication is deduplicated, or null. Anonymous clients have no
-     * names, because they cannot be told apart.
+     * Returns a publication's deduplication id, or null. Anonymous clients have none, because they
+     * cannot be told apart.
      */
     public static @Nullable Name of(
         Principal publisher, Uri topic, Map<String, Object> attributes, RoutingSettings realm) {
@@ -118,7 +119,7 @@ public final class NamedPublications {
       return name == null || name.isOfBridge() || !attributes.containsKey(VIA) ? name : null;
     }
 
-    /** Returns the name by which an event of another system is deduplicated, or null. */
+    /** Returns the deduplication id of an event from an external system, or null. */
     public static @Nullable Name of(IngressEvent event, RoutingSettings realm) {
       return event.source() == null
           ? null
@@ -127,8 +128,8 @@ public final class NamedPublications {
     }
 
     /**
-     * Returns a publication's id only for consumers to see, or null. It names no publisher, so no
-     * later publication is taken for a duplicate.
+     * Returns an id that is only shown to consumers, or null. It has no publisher, so no later
+     * publication counts as its duplicate.
      */
     public static @Nullable Name label(
         Uri topic, Map<String, Object> attributes, RoutingSettings realm) {
@@ -147,7 +148,7 @@ public final class NamedPublications {
           authid, topic, name.length() <= TEXT_MAX && !imitatesBridge ? name : hash(name));
     }
 
-    /** Returns the start of the publisher that names its source; empty if it has none. */
+    /** Returns the publisher's source prefix, or an empty string. */
     String source() {
       return publisher.startsWith(SOURCE_SCOPE) && publisher.length() > SOURCE_END
           ? publisher.substring(0, SOURCE_END)
@@ -170,7 +171,7 @@ public final class NamedPublications {
     }
   }
 
-  /** A publication that has a name, and its outcome in other systems, such as Kafka. */
+  /** A publication with a deduplication id, and its outcome in external systems such as Kafka. */
   public static final class Named {
 
     private static final Failure REFUSED =
@@ -185,7 +186,6 @@ public final class NamedPublications {
       this.id = id;
     }
 
-    /** Returns the id of the publication. */
     public long id() {
       return id;
     }
@@ -215,7 +215,7 @@ public final class NamedPublications {
           failure -> failure != null && failure.isRetryable() ? failure : null);
     }
 
-    /** Completes {@link #elsewhere}, unless another publication of this name was recalled. */
+    /** Completes {@link #elsewhere}, unless the recalled publication is a different one. */
     public void recalled(long publication) {
       if (id == publication) {
         elsewhere.complete(null);
@@ -269,9 +269,9 @@ public final class NamedPublications {
   }
 
   /**
-   * Remembers a publication.
+   * Adds a deduplication id.
    *
-   * @return it, or the one that had this name before
+   * @return the first publication with this id, which may be the given one
    */
   public Named add(Name name, long publication, long now) {
     UUID hash = PublisherIds.hash(name);
@@ -360,20 +360,20 @@ public final class NamedPublications {
     add(name, publication, now).recalled(publication);
   }
 
-  /** Returns the id of a name's publication; 0 if there is none, or if another system lacks it. */
+  /** Returns an id's publication id; 0 if it is unknown, or an external system lacks the event. */
   public synchronized long publicationOf(Name name) {
     PublisherIds ids = tables.get(new Owner(name));
     Named first = ids == null ? null : ids.find(PublisherIds.hash(name));
     return first != null && first.elsewhere().getNow(Named.REFUSED) == null ? first.id() : 0;
   }
 
-  /** Returns whether a publication of this age may be repeated still. */
+  /** Returns whether a publication of this age can still be deduplicated. */
   public static boolean mayBeRepeated(Name name, long ageMillis) {
     return !name.publisher().isEmpty()
         && (name.isOfBridge() || ageMillis <= lifetime(name.publisher()).toMillis());
   }
 
-  /** Forgets a publication that was refused. */
+  /** Removes the id of a refused publication. */
   public synchronized void remove(Name name) {
     PublisherIds ids = tables.get(new Owner(name));
     if (ids != null) {

@@ -9,19 +9,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a topic from a moment on: an event, or that older ones are forgotten.
+ * One version of a topic's retained state: an event, or a tombstone ("mark") for older events.
  *
- * <p>The entries of a topic are a list, latest first, that ends with the first one which hides all
- * before it. It depends on what has come and not on the order in which it came. If that one is over
- * before one that it hides, a mark follows it: a node that was away would bring the older one back.
+ * <p>A topic's entries are a list, newest first, that ends with the first entry that hides all
+ * older ones. The list does not depend on the order of arrival. If that entry expires before one
+ * that it hides, a mark follows it, so that an offline node cannot bring the older one back.
  *
  * <p>A higher revision hides all lower ones, whatever its receiver lists are. Only a {@linkplain
  * Change#RESET reset} lowers the revision. It stays at the end of the list, so that a node that has
  * missed it cannot bring the old revision back.
  *
- * @param position the place in the order of coming
- * @param expiry when it is over, if it ever is
- * @param whole the event, unless it is packed. A mark that older events are forgotten has neither.
+ * @param position its sequence number in this node's order of arrival
+ * @param expiry when it expires, if it does
+ * @param whole the event, unless it is packed. A mark has neither.
  * @param successor the mark that follows a {@link #placeholder}
  * @param isMissed whether a missing member may have an older value of the topic
  */
@@ -37,13 +37,13 @@ record RetainedEntry(
     @Nullable RetainedEntry successor,
     boolean isMissed) {
 
-  /** The memory of a packed event with its place in the table, without its topic and arguments. */
+  /** Bytes of a packed event and its table entry, excluding its topic and arguments. */
   private static final int PACKED_BYTES = 232;
 
-  /** What the table and the entry add to a whole event. */
+  /** Bytes that the table and the entry add to an unpacked event. */
   private static final int TABLE_BYTES = 128;
 
-  /** How long a mark tells other nodes that something is forgotten. */
+  /** How long a tombstone is kept for other nodes. */
   static final long MARK_NANOS = Duration.ofDays(7).toNanos();
 
   /** The stamp of a mark that precedes all events of its revision, and only keeps that revision. */
@@ -145,7 +145,7 @@ record RetainedEntry(
         topic, position, stamp, revision, until, true, null, null, markAfter(until), false);
   }
 
-  /** Returns the same as a change for another node, with the time that is left. */
+  /** Converts it to a change for another node, with its remaining lifetime. */
   Change toChange(long now) {
     return successor != null
         ? successor.toChange(now)
@@ -161,13 +161,13 @@ record RetainedEntry(
     return expires && now - expiry >= 0;
   }
 
-  /** Returns whether older entries of its topic mean nothing any more. */
+  /** Returns whether it supersedes all older entries of its topic. */
   private boolean hidesOlder() {
     return whole == null || whole.isUnrestricted();
   }
 
   /**
-   * Returns the entries of a topic with another one, which is not among them when it is hidden.
+   * Merges an entry into a topic's entries. The result omits it if it is superseded.
    *
    * @param leavesMarks whether there are other nodes
    */
@@ -187,8 +187,7 @@ record RetainedEntry(
     }
     all.removeIf(it -> it.stamp <= reset.stamp);
     List<RetainedEntry> kept = all.isEmpty() ? all : ofHighestRevision(all, leavesMarks);
-    kept.removeIf(
-        RetainedEntry::isFloor); // Other nodes would take it for one from before the reset.
+    kept.removeIf(RetainedEntry::isFloor); // Other nodes would treat it as older than the reset.
     kept.add(reset);
     return List.copyOf(kept);
   }
@@ -247,7 +246,7 @@ record RetainedEntry(
     return count;
   }
 
-  /** Returns the mark that has to be there when this one is over, or null. */
+  /** Returns the mark that must remain after this entry expires, or null. */
   private @Nullable RetainedEntry mark(List<RetainedEntry> all) {
     if (isMark() || !expires) {
       return null;
@@ -263,7 +262,7 @@ record RetainedEntry(
     return revision > 0 ? markAfter(expiry) : null;
   }
 
-  /** The mark of an event for some must not hide the events for others. */
+  /** The mark of an event with receiver lists must not hide events for other receivers. */
   private RetainedEntry markAfter(long end) {
     long upTo = hidesOlder() ? stamp - 1 : FLOOR_STAMP;
     return new RetainedEntry(

@@ -20,39 +20,38 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The retained events of a realm: per topic the latest one (WAMP, "Event Retention").
+ * The retained events of a realm: the latest one of each topic (WAMP, "Event Retention").
  *
- * <p>An event with black or white lists does not hide the one before from those that it is not for:
- * of each topic the latest event for everybody is kept and some newer ones for some.
+ * <p>An event with black or white lists hides older events only from its own receivers. A topic
+ * therefore keeps its latest unrestricted event, plus a few newer restricted ones.
  *
- * <p>Each node of a cluster has all of them. Which event is the latest is decided by revisions and
- * then by {@linkplain io.starling.router.loop.Stamps stamps}, so nodes that have heard of the same
- * events keep the same, in whatever order they came.
+ * <p>Every node has all retained events. Revisions and then {@linkplain
+ * io.starling.router.loop.Stamps stamps} decide which is the latest, so nodes converge whatever the
+ * order of arrival.
  *
- * <p>Here events have positions 1, 2, 3, ... in the order of {@link #put}: who has read up to a
- * position knows which live events it has had. Times are nanoseconds of an arbitrary origin.
+ * <p>Events get local positions 1, 2, 3, ... in the order of {@link #put}, so a reader knows which
+ * live events it has already seen. Times are nanoseconds from an arbitrary origin.
  *
- * <p>The events are in memory, bounded by number and bytes. What has outlived its time makes room
- * for others; nothing else is forgotten for them, or one publisher could clear what the others have
- * retained.
+ * <p>The events are in memory, bounded by number and bytes. Only expired events make room for new
+ * ones. Otherwise one publisher could evict what others have retained.
  *
- * <p>In a cluster, what is cleared leaves a mark for a week. Otherwise a node that was away would
- * bring the event back. When there are too many marks, the oldest go. A mark that a {@linkplain
- * MemberAbsence missing member} may need is held until that member is back.
+ * <p>In a cluster, a removal leaves a tombstone ("mark") for a week, so that an offline node cannot
+ * bring the event back. Beyond the limit, the oldest marks are evicted. A mark that a {@linkplain
+ * MemberAbsence missing member} may need is held until that member returns.
  *
- * <p>Events and marks are charged to the memory budget. If it refuses, the oldest marks give way to
- * events; without such marks, a new event is not retained.
+ * <p>Events and marks are charged to the memory budget. If it is full, the oldest marks are evicted
+ * for new events. Without such marks, a new event is not retained.
  *
  * <p>Threads: safe for all; searches take no lock, except once to build the index.
  */
 public final class RetainedEvents {
 
   /**
-   * What became of a topic.
+   * A write or removal of a topic's value.
    *
-   * @param stamp tells when, among all nodes
-   * @param event the event that was retained, or null when those up to the stamp were forgotten
-   * @param nanos how long this is to be remembered; 0 for ever
+   * @param stamp orders changes across all nodes
+   * @param event the retained event, or null to remove the events up to the stamp
+   * @param nanos its time to live; 0 for unlimited
    * @param revision the writer's, which takes precedence over the stamp; 0 for none
    */
   public record Change(
@@ -85,9 +84,9 @@ public final class RetainedEvents {
   }
 
   /**
-   * A part of what another node does not have.
+   * One page of the changes that another node lacks.
    *
-   * @param next the topic behind which the next part begins, or null after the last part
+   * @param next the topic after which the next page begins, or null on the last page
    */
   public record Part(List<Change> changes, @Nullable Uri next) {}
 
@@ -119,10 +118,10 @@ public final class RetainedEvents {
   private Reservation memory = MemoryAccount.unlimited(MemoryHolder.RETAINED_EVENTS).open();
 
   /**
-   * Begins without events.
+   * Creates an empty store.
    *
-   * @param stamps those of the realm
-   * @param incarnation of the realm
+   * @param stamps the realm's stamp source
+   * @param incarnation the realm's incarnation
    */
   public RetainedEvents(EventLimits limits, Stamps stamps, int incarnation) {
     this.limits = limits;
@@ -136,7 +135,7 @@ public final class RetainedEvents {
     return incarnation;
   }
 
-  /** Says who is told each topic that changes from now on, at once and by any thread. */
+  /** Sets the listener that gets each changed topic, synchronously on the writer's thread. */
   public void tell(Consumer<Uri> other) {
     listener = other;
   }
@@ -176,7 +175,7 @@ public final class RetainedEvents {
     }
   }
 
-  /** Returns the stamp of an event or removal that comes now. */
+  /** Returns a stamp for a new event or removal. */
   public long stamp(long unixMillis) {
     return stamps.nextIsolated(unixMillis);
   }
@@ -184,11 +183,11 @@ public final class RetainedEvents {
   // -------------------------------------------------------------------------------- changes
 
   /**
-   * Takes up a change, unless something newer is known of its topic. An event for which there is no
-   * room is not kept, and what was kept of its topic is forgotten, for it is out of date.
+   * Applies a change, unless its topic has a newer one. An event without room is not stored, and
+   * the topic's previous value is removed because it is outdated.
    *
-   * @return the position of the event, or of the newer one that is kept in its place; 0 when there
-   *     is no room
+   * @return the position of the event, or of the newer one that supersedes it; 0 if there is no
+   *     room
    */
   public long put(Change change, long now) {
     stamps.seen(change.stamp());
@@ -228,7 +227,7 @@ public final class RetainedEvents {
           change(entry.topic(), present, List.copyOf(rest));
         }
       }
-      // Last: who reads the position finds the event.
+      // Written last, so that a reader that sees the position also finds the event.
       position = entry.position();
       settleMemory(now);
       listener.accept(change.topic());
@@ -255,7 +254,7 @@ public final class RetainedEvents {
     }
   }
 
-  /** The usual case, which needs no look at the topic. */
+  /** The fast path, which needs no topic lookup. */
   private boolean fitsWithoutReplacing(KeptEvent event) {
     long most = RetainedEntry.bytesMax(event);
     return memory.canGrow(most) && canGrow(1, event.nominalBytes(), most, 1);
@@ -307,7 +306,7 @@ public final class RetainedEvents {
     }
   }
 
-  /** Reserves what is in use now, and forgets the oldest marks if there is no room for them. */
+  /** Reserves the memory in use, and evicts the oldest marks if they do not fit. */
   private void settleMemory(long now) {
     boolean hasEvictedHeld = evictMarks(Long.MAX_VALUE, now);
     long used = bytes + marks.bytes();
@@ -340,7 +339,7 @@ public final class RetainedEvents {
     return topics.get(Tombstones.OVERFLOW.topic()).stream().anyMatch(RetainedEntry::isHeld);
   }
 
-  /** Returns whether a held tombstone had to give way. */
+  /** Returns whether a held tombstone was evicted. */
   private boolean evictMarks(long bytesMax, long now) {
     boolean hasEvictedHeld = false;
     for (var mark = marks.excess(bytesMax, now); mark != null; mark = marks.excess(bytesMax, now)) {
@@ -425,10 +424,10 @@ public final class RetainedEvents {
   }
 
   /**
-   * Forgets the events of matching topics, but for those that are newer than the removal.
+   * Removes the events of matching topics, except those newer than the removal.
    *
-   * @param stamp that of the removal
-   * @return of how many topics
+   * @param stamp the removal's stamp
+   * @return the number of topics cleared
    */
   public int clear(MatchPolicy match, Uri uri, long stamp, long now) {
     stamps.seen(stamp);
@@ -479,11 +478,11 @@ public final class RetainedEvents {
   }
 
   /**
-   * Returns the latest fitting event of each topic, in the order of their positions.
+   * Returns each topic's latest event that passes the filter, in the order of their positions.
    *
-   * @param match how topics are matched
+   * @param match the match policy
    * @param uri the topic or pattern
-   * @param upTo the last position that counts
+   * @param upTo the last position to include
    */
   public List<KeptEvent> find(
       MatchPolicy match, Uri uri, long upTo, Predicate<KeptEvent> fits, long now) {
@@ -508,10 +507,7 @@ public final class RetainedEvents {
     }
   }
 
-  /**
-   * Returns a digest of all that is known, in a number of parts: equal where two nodes know the
-   * same.
-   */
+  /** Returns a bucketed hash of all entries. A bucket is equal on two nodes if its entries are. */
   public long[] digest(long now) {
     synchronized (writing) {
       expire(now);
@@ -520,16 +516,16 @@ public final class RetainedEvents {
   }
 
   /**
-   * Returns what a node does not have, or has otherwise.
+   * Returns one page of the entries that another node may lack or have in another version.
    *
-   * @param other the digest of the other node, empty when it knows nothing
-   * @param after the topic behind which to begin, or null
+   * @param other the other node's digest, or empty if it has nothing
+   * @param after the topic after which to begin, or null
    */
   public Part missing(long[] other, @Nullable Uri after, long now) {
     return topics.part(after, entry -> digest.isSuspect(entry, other), now);
   }
 
-  /** Returns what is known of a topic, the latest first. */
+  /** Returns a topic's unexpired changes, newest first. */
   public List<Change> changes(Uri topic, long now) {
     return topics.get(topic).stream()
         .filter(entry -> entry.isKnownAt(now))
@@ -552,7 +548,7 @@ public final class RetainedEvents {
     return size;
   }
 
-  /** About how many bytes the events take. */
+  /** Returns the events' approximate heap size in bytes. */
   public long bytes() {
     return bytes;
   }

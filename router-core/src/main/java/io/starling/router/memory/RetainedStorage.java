@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps retained events for the next start of the node.
+ * Persists retained events across restarts.
  *
  * <p>Threads: safe for all; never waits for a disk.
  */
 public interface RetainedStorage {
 
-  /** Keeps nothing. */
+  /** Persists nothing. */
   RetainedStorage NONE =
       new RetainedStorage() {
         @Override
@@ -37,11 +37,11 @@ public interface RetainedStorage {
   Collection<Uri> realms();
 
   /**
-   * Gives a new realm the events that it had when the node stopped.
+   * Restores the events that a realm had when the node stopped.
    *
-   * @param events takes them, and is asked later for what to keep
-   * @param now the present time
-   * @return is told each topic that has changed
+   * @param events receives them, and is later read for the changes to persist
+   * @param now the current time
+   * @return a listener to call with each changed topic
    */
   Consumer<Uri> open(Uri realm, RetainedEvents events, long now);
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RetainedTopics {
 
-  /** What a part of the answer to another node has at most, but for its last event. */
+  /** Maximum size of a page for another node. Its last topic can exceed this. */
   private static final int PART_BYTES = 256 << 10;
 
   private static final int PART_TOPICS = 5_000;
@@ -137,7 +137,7 @@ final class RetainedTopics {
     return isRangeLarge ? index().candidates(match, uri, limit) : null;
   }
 
-  /** Iterates over the topics from one on, in the order of their names. */
+  /** Iterates over the topics in name order, starting at a topic. */
   Iterator<Map.Entry<Uri, List<RetainedEntry>>> from(Uri topic, boolean inclusive) {
     return topics.tailMap(topic, inclusive).entrySet().iterator();
   }

@@ -26,7 +26,7 @@ final class Tombstones {
    */
   static final Change OVERFLOW = new Change(Uri.of("starling.tombstones.evicted"), 1, null, 0);
 
-  /** How many of each kind stay, even if memory is short. */
+  /** This many of each kind are kept even if memory is short. */
   private static final int COUNT_MIN = 1_000;
 
   /** The approximate memory of a tombstone, without its topic. */
@@ -60,7 +60,7 @@ final class Tombstones {
     recentMax = heldMax / 2;
   }
 
-  /** Adds a tombstone for the number 1, and removes it for -1. */
+  /** Adds a tombstone if the number is 1, and removes it if it is -1. */
   void account(RetainedEntry tombstone, int number) {
     bytes += (long) number * (BYTES + tombstone.topic().byteLength());
     NavigableSet<RetainedEntry> kind = tombstone.isHeld() ? held : ordinary;
@@ -71,7 +71,7 @@ final class Tombstones {
     }
   }
 
-  /** Lets a held tombstone give way before the others. */
+  /** Makes a held tombstone one of the first to be evicted. */
   void markAsPrecaution(RetainedEntry tombstone) {
     if (!tombstone.topic().equals(OVERFLOW.topic()) && held.remove(tombstone)) {
       precautionary.add(tombstone);

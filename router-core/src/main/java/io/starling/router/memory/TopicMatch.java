@@ -7,7 +7,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a pattern matches a topic, for topics that are searched by pattern. */
+/** Matches topics against patterns, for searches of stored topics. */
 public final class TopicMatch {
 
   private TopicMatch() {}
@@ -22,7 +22,7 @@ public final class TopicMatch {
     };
   }
 
-  /** As many components, each equal to that of the pattern or free there. */
+  /** Requires equally many components. An empty pattern component matches any. */
   private static boolean matchesWildcard(String pattern, String topic) {
     int p = 0;
     int t = 0;
@@ -48,10 +48,7 @@ public final class TopicMatch {
     return dot < 0 ? uri.length() : dot;
   }
 
-  /**
-   * Returns whether all topics that match one pattern match another one, as each pattern does
-   * itself.
-   */
+  /** Returns whether a pattern matches every topic that another matches. It covers itself. */
   public static boolean covers(
       MatchPolicy match, Uri pattern, MatchPolicy coveredMatch, Uri covered) {
     return switch (coveredMatch) {
@@ -61,7 +58,7 @@ public final class TopicMatch {
           switch (match) {
             case EXACT, FILTER -> false;
             case PREFIX -> matches(match, pattern, beginning(coveredMatch, covered));
-            // A component that the covered pattern leaves free is free here, too.
+            // Each wildcard of the covered pattern must be a wildcard here too.
             case WILDCARD -> matches(match, pattern, covered);
           };
       case FILTER ->
@@ -79,7 +76,7 @@ public final class TopicMatch {
     return !filter.text().endsWith(TopicFilters.REST) && matchesWildcard(wildcard.text(), blanked);
   }
 
-  /** Returns what has the same pattern, else the first longest that covers it, else null. */
+  /** Returns the item with this pattern, else the first longest one that covers it, else null. */
   public static <T extends TopicPattern> @Nullable T closest(
       Collection<T> all, MatchPolicy match, Uri pattern) {
     T found = null;
@@ -95,7 +92,7 @@ public final class TopicMatch {
     return found;
   }
 
-  /** Returns what all topics that match begin with: a range of a sorted table. */
+  /** Returns the common prefix of all matching topics, which bounds a sorted table's range. */
   public static Uri beginning(MatchPolicy match, Uri pattern) {
     if (match == MatchPolicy.FILTER) {
       return TopicFilters.commonPrefix(pattern);

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** About how many bytes of memory payloads take, those of application values included. */
+/** Estimates the heap size of payloads and application values, in bytes. */
 public final class ValueSize {
 
   private static final int BYTES_OF_VALUE = 24;
@@ -21,7 +21,7 @@ public final class ValueSize {
         : payload.size();
   }
 
-  /** Returns the size of an application value, of a dict or list with all that is in it. */
+  /** Returns the size of an application value, including the contents of a dict or list. */
   public static long of(@Nullable Object value) {
     return switch (value) {
       case String text -> BYTES_OF_VALUE + (long) text.length();
