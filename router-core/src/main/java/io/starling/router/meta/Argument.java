@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What kind of value a positional argument of a meta procedure is. */
+/** The type of a meta procedure's positional argument. */
 public enum Argument {
-  /** An id; a float without a fraction is one as well, because some clients send ids so. */
+  /** An id. A float without a fraction is accepted, because some clients send ids as floats. */
   ID("an id") {
     @Override
     boolean accepts(Object value) {
@@ -59,7 +59,7 @@ public enum Argument {
 
   abstract boolean accepts(Object value);
 
-  /** Returns what is wrong with a value, or null when it is of this kind. */
+  /** Returns an error message, or null if the value has this type and is within its limit. */
   @Nullable String mismatch(int index, @Nullable Object value) {
     String problem =
         value != null && accepts(value)

@@ -4,20 +4,20 @@ import io.starling.wamp.message.WampUris;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What became of the wish to end a session, or something that belongs to it. */
+/** The outcome of a request to end a session, or something that belongs to one. */
 public enum Ending {
   /** It was ended. */
   DONE,
-  /** It is that of an administrator, and whoever wished it is none. */
+  /** It belongs to an administrator, and the requester is not one. */
   REFUSED,
-  /** It was not there. */
+  /** It does not exist. */
   NOT_FOUND;
 
   /**
-   * Answers a call that wanted one thing to end.
+   * Answers a call that asked to end one thing.
    *
-   * @param parts what became of it on each loop that was asked
-   * @param notFound the refusal when it is nowhere
+   * @param parts the outcome on each loop that was asked
+   * @param notFound the error if no loop has it
    */
   public static void answer(MetaCall call, List<Ending> parts, Supplier<Refusal> notFound) {
     if (parts.contains(DONE)) {

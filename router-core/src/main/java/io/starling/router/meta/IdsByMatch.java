@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The ids of registrations or subscriptions by how they match: what the lists of them tell. */
+/** Registration or subscription ids grouped by match policy, for the list procedures. */
 public final class IdsByMatch {
 
   private final Map<MatchPolicy, List<Long>> ids = new EnumMap<>(MatchPolicy.class);
@@ -20,12 +20,11 @@ public final class IdsByMatch {
     }
   }
 
-  /** Adds an id. */
   public void add(MatchPolicy match, long id) {
     ids.computeIfAbsent(match, _ -> new ArrayList<>()).add(id);
   }
 
-  /** Returns a page of all lists together, by the names of the policies. */
+  /** Returns one page across all lists, keyed by policy name. */
   public Map<String, List<Long>> page(Page page) {
     Set<Long> shown = new HashSet<>(page.ofParts(List.copyOf(ids.values())));
     Map<String, List<Long>> named = new LinkedHashMap<>();
@@ -36,9 +35,9 @@ public final class IdsByMatch {
   }
 
   /**
-   * Returns the option {@code match} of a dict among the arguments; exact when it is not given.
+   * Returns the option {@code match} of a dict argument. It defaults to exact.
    *
-   * @throws Refusal when it is not a policy
+   * @throws Refusal if it is not a match policy
    */
   public static MatchPolicy matchOption(MetaCall call, int index) {
     Object name = call.dict(index).get("match");

@@ -8,18 +8,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks loops for their parts of an answer, and has the call answered when all have come.
+ * Collects a partial result from each of several loops, and then answers a call.
  *
  * <p>Threads: belongs to the caller's loop.
  *
- * @param <P> the parts
+ * @param <P> the type of the partial results
  */
 public final class LoopPoll<P> {
 
   /**
-   * What one loop is asked.
+   * The query for one loop.
    *
-   * @param answer runs on that loop; what it returns is read on the caller's
+   * @param answer runs on that loop; its result is read on the caller's loop
    */
   public record Question<P>(Loop loop, Supplier<P> answer) {}
 
@@ -35,7 +35,7 @@ public final class LoopPoll<P> {
   }
 
   /**
-   * Asks; without a question the answer is made of no parts.
+   * Runs the queries. Without any, it continues at once with an empty list.
    *
    * @param then gets the parts in any order, on the caller's loop, and may throw {@link Refusal}
    */

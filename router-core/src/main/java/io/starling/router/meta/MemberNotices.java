@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of what sessions join and leave, {@code wamp.subscription.on_...} and {@code
- * wamp.registration.on_...} (WAMP, "Subscription Meta API", "Registration Meta API"). They cost a
- * look at a snapshot when nobody is subscribed.
+ * Publishes the meta events {@code wamp.subscription.on_...} and {@code wamp.registration.on_...}
+ * (WAMP, "Subscription Meta API", "Registration Meta API"). An event without subscribers costs one
+ * snapshot lookup.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -19,12 +19,10 @@ public final class MemberNotices {
   private final MetaEvents events;
   private final Kind kind;
 
-  /** What is joined, with the topics of its events. */
+  /** Subscriptions or registrations, with the topics of their meta events. */
   @SuppressWarnings("ImmutableEnumChecker") // A Uri is immutable.
   public enum Kind {
-    /** Sessions subscribe to it. */
     SUBSCRIPTION("wamp.subscription.", "subscribe"),
-    /** Sessions register for it. */
     REGISTRATION("wamp.registration.", "register");
 
     private final Uri onCreate;
@@ -39,7 +37,7 @@ public final class MemberNotices {
       onDelete = Uri.of(namespace + "on_delete");
     }
 
-    /** Returns the kind whose events to a topic name what sessions join, or null. */
+    /** Returns the kind whose {@code on_create} topic this is, or null. */
     public static @Nullable Kind namedBy(Uri topic) {
       if (topic.equals(REGISTRATION.onCreate)) {
         return REGISTRATION;
@@ -48,30 +46,27 @@ public final class MemberNotices {
     }
   }
 
-  /** Makes the notices of one kind. */
   public MemberNotices(MetaEvents events, Kind kind) {
     this.events = events;
     this.kind = kind;
   }
 
-  /** Called when a session came that nobody had been before; {@link #joined} follows. */
+  /** Called when the first session joins, before {@link #joined}. */
   public void created(Peer session, Supplier<Map<String, Object>> details) {
     if (events.isHeard(kind.onCreate)) {
       events.publish(kind.onCreate, Payload.of(session.id(), details.get()));
     }
   }
 
-  /** Called when a session came. */
   public void joined(Peer session, long id) {
     tell(kind.onJoin, session, id);
   }
 
-  /** Called when a session left. */
   public void left(Peer session, long id) {
     tell(kind.onLeave, session, id);
   }
 
-  /** The session that left was the last; {@link #left} has told so. */
+  /** Called when the last session has left, after {@link #left}. */
   public void deleted(Peer session, long id) {
     tell(kind.onDelete, session, id);
   }

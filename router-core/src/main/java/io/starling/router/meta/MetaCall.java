@@ -18,13 +18,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a procedure of the router's own: its arguments, checked, and the way to answer it.
+ * A call of a built-in procedure, with its validated arguments and the means to answer it.
  *
  * <p>Threads: belongs to the caller's loop.
  */
 public final class MetaCall {
 
-  /** Takes the answer of a call; without effect when the call has ended meanwhile. */
+  /** Receives a call's response. It has no effect if the call has already ended. */
   public interface Answers {
 
     /** Answers with RESULT. */
@@ -33,12 +33,12 @@ public final class MetaCall {
     /** Answers with ERROR. */
     void error(Uri error, Payload payload);
 
-    /** Returns whether the caller takes progressive results. */
+    /** Returns whether the caller accepts progressive results. */
     default boolean takesProgress() {
       return false;
     }
 
-    /** Sends a progressive result; false when nobody waits for it any more. */
+    /** Sends a progressive result. Returns false if the caller no longer waits. */
     default boolean progress(Payload payload) {
       return false;
     }
@@ -61,13 +61,13 @@ public final class MetaCall {
       error(error, text);
     }
 
-    /** Answers with ERROR and a text for people. */
+    /** Answers with ERROR and a human-readable message. */
     default void error(Uri error, String text) {
       error(error, Payload.of(text));
     }
   }
 
-  /** Says to another node, to which the router itself calls, that its caller may not do all. */
+  /** Marks a call forwarded to another node whose caller may not end administrators' sessions. */
   private static final String SPARING = "spare_administrators";
 
   private static final Rights ORDINARY = new Rights("", Set.of());
@@ -94,7 +94,7 @@ public final class MetaCall {
     this.answers = answers;
   }
 
-  /** Returns the same call with more keyword arguments. */
+  /** Returns a copy with additional keyword arguments. */
   public MetaCall withKeywords(Map<String, Object> more) {
     Map<String, @Nullable Object> all = new HashMap<>(kwargs);
     all.putAll(more);
@@ -106,12 +106,12 @@ public final class MetaCall {
     return !List.of(names).containsAll(kwargs.keySet());
   }
 
-  /** Returns the same call, answered to somebody else. */
+  /** Returns a copy whose response goes to another receiver. */
   MetaCall answeredTo(Answers other) {
     return new MetaCall(caller, procedure, args, kwargs, other);
   }
 
-  /** Returns the same call, which runs an action after its final answer. */
+  /** Returns a copy that runs an action after its final response. */
   public MetaCall whenAnswered(Runnable action) {
     return answeredTo(
         new Answers() {
@@ -147,25 +147,22 @@ public final class MetaCall {
     return WAITING_BYTES + HeapSize.of(args) + HeapSize.of(kwargs) + answers.optionBytes();
   }
 
-  /** Reads what the router itself has answered. */
-  @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
+  /** Decodes a result that the router itself has produced. */
+  @SuppressWarnings("NullAway") // Decoded values may be null, which their type does not show.
   List<@Nullable Object> read(Payload payload) {
     return loop().nodeArguments(payload);
   }
 
-  /** Returns who calls. */
   public Peer caller() {
     return caller;
   }
 
-  /** Returns whose rights decide on which sessions the call may end. */
+  /** Returns the permissions that decide which sessions the call may end. */
   public Rights ender() {
     return flagKeyword(SPARING) ? ORDINARY : caller.principal().rights();
   }
 
-  /**
-   * Returns the arguments for another node, when the caller may not end sessions of administrators.
-   */
+  /** Returns the arguments to forward if the caller may not end administrators' sessions. */
   Payload sparing() {
     Map<String, @Nullable Object> more = new HashMap<>(kwargs);
     more.put(SPARING, true);
@@ -177,12 +174,11 @@ public final class MetaCall {
     return kwargs;
   }
 
-  /** Reads the arguments as those of a request. */
+  /** Decodes the arguments into a request record. */
   public <Q> Q as(Class<Q> request) {
     return request.cast(RecordCodec.decode(request, args, kwargs));
   }
 
-  /** Returns the procedure. */
   public Uri procedure() {
     return procedure;
   }
@@ -279,17 +275,16 @@ public final class MetaCall {
 
   // ------------------------------------------------------------------------------- answers
 
-  /** Answers with these positional results, which may be null; none at all is a result, too. */
+  /** Answers with positional results, which may be null or absent. */
   public void result(@Nullable Object... results) {
     answers.result(results.length == 0 ? Payload.EMPTY : Payload.of(results));
   }
 
-  /** Answers with any result. */
   public void result(Payload payload) {
     answers.result(payload);
   }
 
-  /** Answers with a result that several nodes have a part in, and names those that are silent. */
+  /** Answers with a result merged from several nodes, and lists those that did not reply. */
   public void result(Object result, List<? extends Reply<?>> replies) {
     List<String> silent =
         replies.stream().filter(Reply::isSilent).<String>map(Reply::node).toList();
@@ -312,7 +307,7 @@ public final class MetaCall {
     refuse(refusal.error(), refusal.payload());
   }
 
-  /** Does what comes later for the call, and answers with the ERROR that it throws. */
+  /** Runs deferred work for the call, and answers with an ERROR if it throws a refusal. */
   public void attempt(Runnable work) {
     try {
       work.run();
@@ -325,7 +320,7 @@ public final class MetaCall {
     }
   }
 
-  /** Answers that the router failed. */
+  /** Answers with an internal error. */
   public void fail() {
     refuse(WampUris.INTERNAL_ERROR, "the router failed while it handled the call");
   }

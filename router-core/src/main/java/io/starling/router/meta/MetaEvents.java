@@ -4,7 +4,7 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 
 /**
- * Publishes events of the router's own: without a publisher, to topics in its own namespaces.
+ * Publishes the router's own events. They have no publisher, and use its reserved namespaces.
  *
  * <pre>{@code
  * if (events.isHeard(ON_JOIN)) {
@@ -12,15 +12,15 @@ import io.starling.wamp.uri.Uri;
  * }
  * }</pre>
  *
- * <p>All events of a realm reach every loop in the order of their publication: each is posted in
- * the realm's write section to the mailboxes of all loops that have subscribers, the publishing one
- * included. So an event comes behind all that the present input queues.
+ * <p>Every loop sees a realm's events in publication order, because each is posted in the realm's
+ * write section to all loops that have subscribers, including the publishing one. An event
+ * therefore follows all output of the current input.
  *
  * <p>Threads: belongs to one loop.
  */
 public interface MetaEvents {
 
-  /** Returns whether anybody is subscribed to a topic; a look at a snapshot. */
+  /** Returns whether a topic has subscribers. It costs one snapshot lookup. */
   boolean isHeard(Uri topic);
 
   /**

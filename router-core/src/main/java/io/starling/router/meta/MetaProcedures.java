@@ -35,15 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The procedures of a realm that the router answers itself, on one loop, and the way to those of
- * the modules around it.
+ * Dispatches calls to a realm's built-in procedures and to the services of other modules, on one
+ * loop.
  *
  * <pre>{@code
  * procedures.add(SESSION_GET, Signature.of(Argument.ID), call -> call.result(...));
  * }</pre>
  *
- * <p>They have names in the router's own namespaces, so that no client can register them. A call of
- * one is authorized and limited as any call before it gets here.
+ * <p>Their names are in the router's reserved namespaces, so no client can register them. Calls are
+ * authorized and limited like any other before they get here.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -82,13 +82,13 @@ public final class MetaProcedures {
   private final Map<Uri, Entry> inside = new HashMap<>();
 
   /**
-   * Makes a collection without procedures of the core.
+   * Creates a table without built-in procedures.
    *
    * @param clusterName the realm's name for other nodes
-   * @param services the procedures of others
-   * @param origins tells where an open session's connection comes from
-   * @param questions asks other nodes
-   * @param mayEndAll whether somebody may end sessions of administrators, too
+   * @param services the procedures of other modules
+   * @param origins returns the origin of an open session's connection
+   * @param questions sends requests to other nodes
+   * @param mayEndAll whether a caller may also end administrators' sessions
    */
   public MetaProcedures(
       Uri clusterName,
@@ -114,7 +114,7 @@ public final class MetaProcedures {
   /**
    * Adds a procedure.
    *
-   * @param spread who answers it in a cluster
+   * @param spread which nodes answer it in a cluster
    * @param procedure answers for this node
    */
   public void add(
@@ -130,7 +130,7 @@ public final class MetaProcedures {
     served.add(type, handler);
   }
 
-  /** Adds what only the router itself may call, such as for administrators. */
+  /** Adds a procedure that only the router itself may call, such as for administration. */
   public void addInside(String uri, Signature signature, MetaProcedure procedure) {
     inside.put(Uri.of(uri), new Entry(signature, ScatterGather.HERE, procedure));
   }
@@ -175,7 +175,7 @@ public final class MetaProcedures {
     return requests;
   }
 
-  /** Returns the procedures of the modules around the core. */
+  /** Returns the procedures that other modules provide. */
   public Services services() {
     return services;
   }
@@ -185,7 +185,7 @@ public final class MetaProcedures {
     return procedures.containsKey(uri) || services.find(realm, uri) != null;
   }
 
-  /** Returns whether the core itself answers a procedure of this name, when the router calls. */
+  /** Returns whether the core answers this procedure when the router itself calls it. */
   public boolean isOfTheCore(Uri uri) {
     return procedures.containsKey(uri) || inside.containsKey(uri);
   }
@@ -202,8 +202,8 @@ public final class MetaProcedures {
     return service != null && service.isConnector();
   }
 
-  /** Has a call handled; without effect when there is no such procedure. */
-  @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
+  /** Handles a call of a built-in procedure or a service. */
+  @SuppressWarnings("NullAway") // Decoded values may be null, which their type does not show.
   public void handle(Peer caller, Call request, MetaCall.Answers answers) {
     if (request.options().passthru() != null) {
       answers.error(
@@ -264,8 +264,8 @@ public final class MetaProcedures {
     }
   }
 
-  /** Answers for this node to another one, which has made sure that the caller may ask. */
-  @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
+  /** Returns this node's partial result to another node, which has authorized the caller. */
+  @SuppressWarnings("NullAway") // Decoded values may be null, which their type does not show.
   public void answerPart(Peer asker, Uri procedure, Payload arguments, MetaCall.Answers answers) {
     RequestTable.Entry<MetaCall> request = served.find(procedure);
     Entry entry = procedures.get(procedure);

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a procedure answered by several nodes: by this one first, so that arguments that it refuses
- * reach nobody else.
+ * Runs a procedure on several nodes. This node goes first, so that invalid arguments never reach
+ * the others.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -28,10 +28,10 @@ final class NodePoll {
   private final MetaCall call;
 
   /**
-   * Makes a poll.
+   * Creates a poll.
    *
    * @param part answers for this node
-   * @param arguments those of the call, which nobody needs to release
+   * @param arguments the call's arguments, which need no release
    */
   NodePoll(
       NodeQuestions questions,
@@ -48,7 +48,7 @@ final class NodePoll {
     this.call = call;
   }
 
-  /** Asks all nodes, and answers with what a fold makes of their results. */
+  /** Asks all nodes, and answers with their merged results. */
   void askAll(List<RemoteNode> others, ScatterGather.Fold fold) {
     part.handle(
         call.answeredTo(
@@ -73,7 +73,7 @@ final class NodePoll {
     call.attempt(() -> call.result(fold.of(call, parts), replies));
   }
 
-  /** Asks the node of a session; several when they share a tag, of which one has the session. */
+  /** Asks the session's node, or all nodes that share the tag in its id. */
   void askHome(List<RemoteNode> others, long session) {
     int tag = SessionIds.tagOf(session);
     List<RemoteNode> there = others.stream().filter(node -> node.tag() == tag).toList();
@@ -119,7 +119,7 @@ final class NodePoll {
     return args.isEmpty() ? null : args.getFirst();
   }
 
-  /** Takes the answer of this node; what is not looked at goes to the caller. */
+  /** Intercepts this node's response. By default it is passed on to the caller. */
   private abstract class Own implements Answers {
 
     @Override

@@ -21,10 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The questions of this loop that other nodes have not answered yet. A node that takes too long
- * counts as silent, and so does one whose answer cannot be read, so every question ends. A question
- * that a full queue refuses is like a lost one: it ends when its time is up, so that a caller that
- * asks again does not spin.
+ * This loop's pending requests to other nodes. Every request ends: a node counts as silent if it
+ * times out or its reply is unreadable. A request that a full queue refuses also waits for its
+ * timeout, so that a retrying caller does not spin.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -40,28 +39,28 @@ public final class NodeQuestions {
   private final LinkNumbers numbers = new LinkNumbers(number -> open.get(number) != null);
 
   /**
-   * Makes something of the result of another node.
+   * Decodes another node's result.
    *
-   * @param <T> what is made of it
+   * @param <T> the decoded type
    */
   @FunctionalInterface
   public interface Reader<T> {
 
-    /** Reads the arguments and changes nothing; fails in any way when they are not as expected. */
+    /** Decodes the arguments without side effects. It may throw anything for malformed ones. */
     T read(List<@Nullable Object> arguments);
   }
 
   /**
-   * What a node said.
+   * One node's reply.
    *
-   * @param <T> what was made of its result
-   * @param node its name
-   * @param result null when it has none
+   * @param <T> the decoded type
+   * @param node the node's name
+   * @param result its result, or null
    * @param refusal its error, or null
    */
   public record Reply<T>(String node, @Nullable T result, @Nullable Refusal refusal) {
 
-    /** Returns whether the node did not answer, or not so that it can be understood. */
+    /** Returns whether the node sent no reply, or an unreadable one. */
     public boolean isSilent() {
       return result == null && refusal == null;
     }
@@ -71,7 +70,7 @@ public final class NodeQuestions {
       return refusal != null && refusal.error().equals(WampUris.NO_SUCH_PROCEDURE);
     }
 
-    /** Returns the results of those that have one. */
+    /** Returns the results of the successful replies. */
     public static <T> List<T> results(List<Reply<T>> replies) {
       List<T> results = new ArrayList<>();
       for (Reply<T> reply : replies) {
@@ -112,10 +111,7 @@ public final class NodeQuestions {
       answered(by, read(by.name(), message));
     }
 
-    /**
-     * Reads the answer of another node. It is not to be trusted: one that cannot be read counts as
-     * none.
-     */
+    /** Decodes another node's reply, which is untrusted. An unreadable one counts as silence. */
     private Reply<T> read(String node, Replied message) {
       try {
         List<@Nullable Object> arguments = arguments(message.payload());
@@ -164,7 +160,6 @@ public final class NodeQuestions {
     }
   }
 
-  /** Makes an empty collection for a loop. */
   public NodeQuestions(Loop loop) {
     this.loop = loop;
   }
@@ -175,12 +170,12 @@ public final class NodeQuestions {
   }
 
   /**
-   * Asks nodes for their parts of an answer, and gives up after a time.
+   * Asks nodes for their partial results, with a timeout.
    *
    * @param nodes at least one
-   * @param arguments those of the call, borrowed
-   * @param reader reads a result
-   * @param then gets what they said, on this loop
+   * @param arguments the call's arguments, borrowed
+   * @param reader decodes a result
+   * @param then gets the replies, on this loop
    */
   <T> void askWithin(
       Duration time,
@@ -250,10 +245,10 @@ public final class NodeQuestions {
     }
   }
 
-  /** Tells nodes something, and ignores any answer. Returns false if a queue has refused it. */
+  /** Sends a request and ignores any reply. Returns false if a queue has refused it. */
   public boolean tell(
       List<RemoteNode> nodes, Uri realm, Uri procedure, Payload arguments, WhenFull whenFull) {
-    Asked message = new Asked(loop.index(), realm, procedure, arguments); // The number of none.
+    Asked message = new Asked(loop.index(), realm, procedure, arguments); // Matches no question.
     boolean isTaken = true;
     for (RemoteNode node : nodes) {
       isTaken &= !node.isReachable() || node.send(loop.index(), message, whenFull);
@@ -261,7 +256,7 @@ public final class NodeQuestions {
     return isTaken;
   }
 
-  /** Takes the answer of a node. */
+  /** Handles a node's reply. */
   public void replied(RemoteNode from, Replied message) {
     Question<?> question = open.get(message.question());
     if (question != null && question.missing.contains(from)) {
@@ -269,12 +264,12 @@ public final class NodeQuestions {
     }
   }
 
-  @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
+  @SuppressWarnings("NullAway") // Decoded values may be null, which their type does not show.
   private List<@Nullable Object> arguments(Payload payload) {
     return loop.nodeArguments(payload);
   }
 
-  /** A node cannot be reached any more: nobody waits for it. */
+  /** Stops waiting for a node that has become unreachable. */
   public void forget(RemoteNode node) {
     List<Question<?>> waiting = new ArrayList<>();
     open.forEach(

@@ -5,13 +5,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The part of a list of ids that a call asks for with the keyword arguments {@code limit} and
- * {@code after}: ids in ascending order, those greater than {@code after}, at most {@code limit}.
- * Whoever asks again after the last id that came sees every id that is there all the time exactly
- * once, whatever comes and goes meanwhile. Without either all ids come, in no particular order.
+ * A page of ids, selected by a call's keyword arguments {@code limit} and {@code after}. Ids are in
+ * ascending order, so a client that continues after the last id sees each lasting id exactly once,
+ * despite concurrent changes. Without either keyword, all ids are returned unsorted.
  *
- * @param limit the most ids
- * @param after ids up to this one are left out
+ * @param limit the maximum number of ids
+ * @param after only greater ids are included
  */
 public record Page(long limit, long after) {
 
@@ -26,7 +25,7 @@ public record Page(long limit, long after) {
     return new Page(call.positiveKeyword("limit", ALL), call.positiveKeyword("after", 0));
   }
 
-  /** Returns the ids of this page. Pages of parts make the page of the whole. */
+  /** Returns the ids on this page. Paging partial lists first gives the same final page. */
   public List<Long> of(List<Long> ids) {
     if (limit == ALL && after == 0) {
       return ids;
@@ -37,7 +36,7 @@ public record Page(long limit, long after) {
     return page.size() <= limit ? page : new ArrayList<>(page.subList(0, (int) limit));
   }
 
-  /** Returns this page of several lists together. */
+  /** Returns this page of the combined lists. */
   public List<Long> ofParts(List<List<Long>> parts) {
     List<Long> all = new ArrayList<>();
     parts.forEach(all::addAll);

@@ -6,7 +6,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
 
-/** Why the router answers a call of one of its procedures with an ERROR. */
+/** Thrown to answer a call of a built-in procedure with an ERROR. */
 public final class Refusal extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -15,19 +15,19 @@ public final class Refusal extends RuntimeException {
   private final transient Map<String, Object> kwargs;
 
   /**
-   * Makes a refusal.
+   * Creates a refusal.
    *
-   * @param text for people
+   * @param text a human-readable message
    */
   public Refusal(Uri error, String text) {
     this(error, text, Map.of());
   }
 
   /**
-   * Makes a refusal.
+   * Creates a refusal.
    *
-   * @param text for people
-   * @param kwargs for programs
+   * @param text a human-readable message
+   * @param kwargs machine-readable details
    */
   public Refusal(Uri error, String text, Map<String, Object> kwargs) {
     super(text, null, false, false);
@@ -35,22 +35,21 @@ public final class Refusal extends RuntimeException {
     this.kwargs = kwargs;
   }
 
-  /** Arguments that the procedure cannot take. */
+  /** Returns a refusal for invalid arguments. */
   public static Refusal invalidArgument(String text) {
     return new Refusal(WampUris.INVALID_ARGUMENT, text);
   }
 
-  /** Returns what the caller is told. */
   public Uri error() {
     return error;
   }
 
-  /** Returns what the caller is told beside the error. */
+  /** Returns the ERROR's payload: the message and the details. */
   public Payload payload() {
     return Payload.of(List.of(text()), kwargs);
   }
 
-  /** Why, for people. */
+  /** Returns the human-readable message. */
   public String text() {
     return String.valueOf(getMessage());
   }

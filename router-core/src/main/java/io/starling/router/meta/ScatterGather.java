@@ -5,20 +5,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a procedure of the router's own is answered when the sessions of a realm are on several
- * nodes: who is asked, and what is made of the parts of the answer. Each part is what the procedure
- * answers on one node alone.
+ * Selects the nodes that answer a built-in procedure in a cluster, and merges their results. Each
+ * partial result is what the procedure returns on one node alone.
  */
 public sealed interface ScatterGather {
 
-  /** This node knows everything. */
+  /** This node answers alone. */
   ScatterGather HERE = new Here();
 
   /** The sum of all nodes' numbers. */
   ScatterGather SUM =
       new All((call, parts) -> parts.stream().mapToLong(ScatterGather::number).sum());
 
-  /** The ids of all nodes together, or the page of them that the call asks for. */
+  /** The ids of all nodes, or the requested page of them. */
   ScatterGather IDS =
       new All(
           (call, parts) -> Page.of(call).ofParts(parts.stream().map(ScatterGather::ids).toList()));
@@ -27,19 +26,18 @@ public sealed interface ScatterGather {
   record Here() implements ScatterGather {}
 
   /**
-   * The node that a session lives on is asked.
+   * A session's node is asked.
    *
-   * @param argument the place of the session id among the arguments
+   * @param argument the index of the session id among the arguments
    */
   record Home(int argument) implements ScatterGather {}
 
   /** All nodes are asked. */
   record All(Fold fold) implements ScatterGather {}
 
-  /** Makes one result of the results of all nodes. */
+  /** Merges the results of all nodes. */
   interface Fold {
 
-    /** Returns the result. */
     Object of(MetaCall call, List<@Nullable Object> parts);
   }
 

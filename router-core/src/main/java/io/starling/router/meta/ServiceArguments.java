@@ -10,17 +10,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arguments of a call that a module around the core answers. Long ones are read by the thread
- * that wants them: the loop has other clients.
+ * The arguments of a call to another module's service. Large ones are decoded lazily by the thread
+ * that needs them, so that they do not block the loop.
  *
  * <p>Threads: safe for all.
  */
-@SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
+@SuppressWarnings("NullAway") // Decoded values may be null, which their type does not show.
 final class ServiceArguments {
 
   private static final int LONG = 64 << 10;
 
-  /** Null when they have been read. */
+  /** Null once decoded. */
   private @Nullable Payload unread;
 
   private final ValueMemory.Share memory;
@@ -33,15 +33,15 @@ final class ServiceArguments {
   }
 
   /**
-   * Takes the arguments of a call.
+   * Wraps a call's arguments.
    *
-   * @param reader of the loop that has the call
-   * @param memory for what they are; {@link #forget} gives it back
-   * @throws ProtocolViolation when short ones have a value that cannot be made
+   * @param reader the reader of the call's loop
+   * @param memory is charged for them, until {@link #forget}
+   * @throws ProtocolViolation if a small payload has a value that cannot be decoded
    */
   static ServiceArguments of(Payload payload, PayloadReader reader, ValueMemory.Share memory) {
     if (payload.size() > LONG) {
-      memory.accept(payload.size()); // Many may wait to be read.
+      memory.accept(payload.size()); // Many calls may be waiting to be decoded.
       return new ServiceArguments(payload.onHeap(), memory);
     }
     ServiceArguments arguments = new ServiceArguments(null, memory);
@@ -72,12 +72,12 @@ final class ServiceArguments {
     return this;
   }
 
-  /** Returns whether the loop has left them unread. */
+  /** Returns whether they are still undecoded. */
   synchronized boolean isLong() {
     return unread != null;
   }
 
-  /** The call is answered. */
+  /** Releases the memory once the call is answered. */
   synchronized void forget() {
     unread = null;
     memory.close();

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A call that a module around the core answers, from whatever thread. */
+/** A call to another module's service, which can answer it from any thread. */
 final class ServiceRequest implements ServiceCall {
 
   private final Uri clusterName;

@@ -29,12 +29,12 @@ public record Signature(
 
   private static final int SHOWN_NAME_MAX = 64;
 
-  /** Returns a signature of arguments that must be there. */
+  /** Returns a signature with these required arguments. */
   public static Signature of(Argument... required) {
     return new Signature(List.of(required), List.of(), null, Map.of());
   }
 
-  /** Returns this signature with arguments that may be left out. */
+  /** Returns this signature with optional arguments. */
   public Signature optionally(Argument... more) {
     return new Signature(required, List.of(more), keywords, keywordLimits);
   }
@@ -89,10 +89,10 @@ public record Signature(
   }
 
   /**
-   * Returns the arguments that a call gave, without the name of the caller's own realm in front of
-   * them: Bondy has it there.
+   * Validates a call's arguments, and returns them. Strips a leading argument with the caller's own
+   * realm, which Bondy's API has.
    *
-   * @throws Refusal when they are not of this signature
+   * @throws Refusal if they do not match this signature
    */
   List<@Nullable Object> check(List<@Nullable Object> args, String realm) {
     String mismatch = mismatch(args);

@@ -1,7 +1,6 @@
 /**
- * The procedures that the router answers itself, and the events that it publishes itself (WAMP,
- * "Meta API"): how they work. What they do stands where their subject is: in session, dealer and
- * broker.
+ * The infrastructure for the router's built-in procedures and events (WAMP, "Meta API"). The
+ * procedures themselves are in the packages session, dealer and broker.
  *
  * <p>Start here: {@link io.starling.router.meta.MetaProcedures}, {@link
  * io.starling.router.meta.MetaEvents}.
