@@ -1,6 +1,6 @@
 /**
- * Links between the nodes of a cluster, and the routes that they tell each other. It joins routers
- * through {@link io.starling.router.port.RemoteRoutes}.
+ * Links between the nodes of a cluster, and their route exchange. It connects routers through
+ * {@link io.starling.router.port.RemoteRoutes}.
  */
 module io.starling.cluster {
   requires static transitive org.jspecify;

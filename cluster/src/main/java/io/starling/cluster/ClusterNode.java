@@ -69,12 +69,12 @@ public final class ClusterNode implements AutoCloseable {
   private volatile Set<UUID> released = Set.of();
 
   /**
-   * Makes a node's part in a cluster; it has no socket yet.
+   * Opens no socket yet.
    *
-   * @param bind where the node listens for others; a port 0 is chosen by the system
-   * @param memory where the node keeps who the members are
-   * @param listener is told what becomes of them, once the node has started
-   * @param replicator keeps the node's store equal to those of others; closed with the node's part
+   * @param bind the addresses of the cluster listener; port 0 lets the system choose
+   * @param memory stores the member list
+   * @param listener receives membership changes after the start
+   * @param replicator replicates the store; closed together with this object
    */
   public ClusterNode(
       ClusterSettings settings,
@@ -96,11 +96,11 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Makes the ids of registrations and subscriptions with a key that all nodes keep: so nodes that
-   * start without a link to each other make the same ones.
+   * Derives registration and subscription ids from a key that all nodes store, so that nodes that
+   * start without a link derive the same ids.
    *
-   * @param kept 32 secret bytes, or none while the node waits for its cluster; asked for when there
-   *     is the first id to make
+   * @param kept supplies 32 secret bytes, or none while the node waits for its cluster; called when
+   *     the first id is needed
    */
   public void keepIdsTo(Supplier<byte[]> kept) {
     ids.keepTo(kept);
@@ -117,10 +117,10 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Opens the listener for other nodes and begins to look for them; once.
+   * Opens the cluster listener and starts discovery. Call it once.
    *
    * @param transport the loops of the router
-   * @throws IOException when an address cannot be listened on, or certificates are unusable
+   * @throws IOException if an address cannot be bound, or the certificates are unusable
    */
   public void start(Router router, NettyTransport transport) throws IOException {
     List<NettyLoop> loops = transport.loops();
@@ -150,8 +150,8 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * What changes before the start is told when there are links. Behind the end others have taken
-   * out all that this node had.
+   * Earlier changes are sent when links open. After the close, the other nodes have already removed
+   * this node's routes.
    */
   private void tellRoutes() {
     Mesh present = mesh;
@@ -169,29 +169,28 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Waits until clients can be served: the nodes that were found have told what they have, however
-   * long that takes. It ends when nothing has come for the time that the settings name, or when
-   * this node is refused; {@link #status} says why.
+   * Waits until the discovered nodes have sent their state, however long that takes. Gives up after
+   * {@code cluster.wait} without progress, or if this node is refused; {@link #status} says why.
    *
-   * @param news is told every few seconds what is waited for
-   * @return whether this node is where it belongs: with others that have told it all, or alone
-   *     because the settings name no other
+   * @param news receives a progress message every few seconds
+   * @return whether this node has the state of other nodes, or is alone because the settings name
+   *     no other
    */
   public boolean awaitMembers(Consumer<String> news) throws InterruptedException {
     return started().awaitMembers(news);
   }
 
   /**
-   * Waits for the routes of realms that this node had not yet when they were told: to be called
-   * when it has them.
+   * Waits for the routes that arrived before this node had their realms. Call it once it has the
+   * realms.
    *
-   * @param news is told every few seconds what is waited for
+   * @param news receives a progress message every few seconds
    */
   public void awaitRoutes(Consumer<String> news) throws InterruptedException {
     started().awaitRoutes(news);
   }
 
-  /** Returns the addresses that the node listens on for others, with the ports that were chosen. */
+  /** Returns the bound addresses of the cluster listener, with their actual ports. */
   public List<InetSocketAddress> addresses() {
     return started().addresses();
   }
@@ -215,7 +214,7 @@ public final class ClusterNode implements AutoCloseable {
     }
   }
 
-  /** Returns the members of the cluster, whether they run or not, this node first. */
+  /** Returns all members, up or down, this node first. */
   public List<ClusterMember> members() {
     return started().members();
   }
@@ -296,19 +295,16 @@ public final class ClusterNode implements AutoCloseable {
             .collect(Collectors.toUnmodifiableSet());
   }
 
-  /**
-   * Returns how many changes of realms, users and rights another node is missing, or was when it
-   * was heard of last; -1 when that is not known.
-   */
+  /** Returns how many store changes another node lacked at its last report; -1 if unknown. */
   public long behind(UUID node) {
     return replicator.behind(node);
   }
 
   /**
-   * Waits until what was changed here is on the disks of as many nodes as the settings want, or of
-   * all members when these are fewer.
+   * Waits until this node's changes are on the disks of {@code cluster.acknowledge} nodes, or of
+   * all members if there are fewer.
    *
-   * @return false when so many cannot be reached, or do not answer within five seconds
+   * @return false if too few nodes are reachable, or confirm within five seconds
    */
   public boolean awaitHolders() {
     long present = members().stream().filter(member -> !member.replaced()).count();
@@ -316,10 +312,10 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Removes a member from the cluster for ever. Its id never comes back; the machine can join again
-   * with an empty data directory.
+   * Removes a member permanently. Its id cannot return, but the machine can join again with an
+   * empty data directory.
    *
-   * @param node this one too: the listener is told to stop it then
+   * @param node can be this node, whose listener must then stop it
    */
   public void forget(UUID node) {
     started().forget(node);
@@ -330,7 +326,6 @@ public final class ClusterNode implements AutoCloseable {
     started().setHasRoom(hasRoom);
   }
 
-  /** Returns what was counted since the node's start. */
   public ClusterCounters counters() {
     return started().counters();
   }
@@ -342,8 +337,7 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Tells the others that this node is about to stop: they send no new calls from now on, those in
-   * flight go on.
+   * Announces this node's shutdown. Other nodes send no new calls, and calls in flight continue.
    */
   public void leave() {
     started().leave();

@@ -1,8 +1,8 @@
 /**
- * A node's part in a cluster.
+ * Connects a node to its cluster.
  *
- * <p>Start here: {@link io.starling.cluster.ClusterNode}. What it needs and tells is in {@link
- * io.starling.cluster.port}.
+ * <p>Start here: {@link io.starling.cluster.ClusterNode}. Its settings, status and callbacks are in
+ * {@link io.starling.cluster.port}.
  */
 @NullMarked
 package io.starling.cluster;

@@ -7,30 +7,30 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what all nodes have seen, in rounds. A round begins with what all have seen by then,
- * and ends when all have seen what any of them had: so nothing is under way any more that was
- * written without knowledge of it.
+ * Finds the causally stable writes, in rounds. A round starts with the writes that all nodes have.
+ * It ends when all nodes have every write that any of them had at its start. No write that is
+ * concurrent with the former can then be in flight.
  */
 final class CausalStability {
 
   /**
-   * A round.
+   * The state at the start of a round.
    *
-   * @param nodes who takes part, but for this one
-   * @param common what all had seen when it began
-   * @param any what any of them had seen
+   * @param nodes the other nodes that take part
+   * @param common the writes that all nodes had
+   * @param any the writes that at least one node had
    */
   private record Round(Set<UUID> nodes, Clock common, Clock any) {}
 
   private @Nullable Round round;
 
   /**
-   * Looks at what all nodes have now.
+   * Starts or ends a round.
    *
-   * @param own what this node has seen
-   * @param nodes all others
-   * @param clocks what they had seen when they were heard of last
-   * @return what is settled when a round has ended; otherwise null
+   * @param own this node's clock
+   * @param nodes all other nodes
+   * @param clocks their last reported clocks
+   * @return the stable clock if a round has ended, otherwise null
    */
   @Nullable Clock next(Clock own, Set<UUID> nodes, Map<UUID, Clock> clocks) {
     if (nodes.isEmpty() || !clocks.keySet().containsAll(nodes)) {

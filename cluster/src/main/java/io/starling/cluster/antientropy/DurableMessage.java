@@ -10,69 +10,66 @@ import io.starling.store.Write;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes tell each other about the durable state. */
+/** The messages of store replication. */
 public sealed interface DurableMessage {
 
-  /** What the sender has just written. */
+  /** The sender's new writes. */
   record Written(List<Write> writes) implements DurableMessage {
 
-    /** Makes an immutable copy. */
     public Written {
       writes = List.copyOf(writes);
     }
   }
 
-  /** Something that holds for a while and is on no disk, such as that somebody is locked out. */
+  /** Temporary state that is not stored, such as a lock-out. */
   record Noticed(Octets content) implements DurableMessage {}
 
   /**
-   * What the sender has on its disk.
+   * The vector clock of the sender's disk.
    *
-   * @param clock all of it at first, later what has come since
+   * @param clock the whole clock at first, later only its changes
    */
   record Seen(Clock clock) implements DurableMessage {}
 
   /**
-   * Asks for the receiver's whole clock, unless it is the same as the sender's.
+   * Asks for the receiver's whole clock, unless it equals the sender's.
    *
-   * @param clock its hash
-   * @param contents the hash of what the sender has: who has the same clock should have the same
+   * @param clock the hash of the sender's clock
+   * @param contents the hash of the sender's data. Equal clocks should mean equal data
    */
   record Compared(long clock, long contents) implements DurableMessage {}
 
-  /** Asks what the receiver has of a span that is not as with the sender. */
+  /** Asks about a key range in which the two nodes' hashes differ. */
   record Doubted(Span span) implements DurableMessage {}
 
-  /** Answers {@link Doubted} with the hashes of the parts of the span. */
+  /** Answers {@link Doubted} with the hashes of the subranges. */
   record Summed(Span span, List<MerkleTree.Part> parts) implements DurableMessage {
 
-    /** Makes an immutable copy. */
     public Summed {
       parts = List.copyOf(parts);
     }
   }
 
-  /** Answers {@link Doubted} with what there is of a span that has no parts. */
+  /** Answers {@link Doubted} with the writes of a range that has no subranges. */
   record Held(Span span, List<Write> writes) implements DurableMessage {
 
-    /** Makes an immutable copy. */
     public Held {
       writes = List.copyOf(writes);
     }
   }
 
   /**
-   * Asks for a part of what the sender is missing.
+   * Requests a part of the writes that the sender lacks.
    *
-   * @param seen what it has
-   * @param after the key behind which the part begins; null for the first
+   * @param seen the sender's clock
+   * @param after the key after which the part begins; null for the first part
    */
   record Wanted(Clock seen, @Nullable Key after) implements DurableMessage {}
 
   /**
    * Answers {@link Wanted}.
    *
-   * @param seen the hash of what the receiver has, as it was said in the question
+   * @param seen the hash of the clock in the request
    */
   record Part(long seen, Delta delta) implements DurableMessage {}
 }

@@ -30,25 +30,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gossip {
 
-  /** Another node, as far as this one knows it. */
+  /** The gossip state of one linked node. */
   private static final class Partner {
 
-    /** What it has; null while it has told nothing. */
+    /** Its clock; null until it has reported one. */
     private @Nullable Clock clock;
 
-    /** What it had when it was linked. */
+    /** Its clock when the link opened. */
     private Clock first = Clock.EMPTY;
 
-    /** What it had when this node looked last, which should have arrived since. */
+    /** Its clock at the last check. Those writes should have arrived by now. */
     private Clock due = Clock.EMPTY;
 
-    /** What it was told that this node has. */
+    /** This node's clock, as last sent to it. */
     private Clock told;
 
-    /** What it had when it was ahead. This node confirms that as soon as it has it too. */
+    /** Its clock when it was ahead. This node confirms that clock once it has caught up. */
     private Clock announced = Clock.EMPTY;
 
-    /** What this node had when the link opened, and the other node confirms. */
+    /** This node's clock when the link opened. The other node confirms it. */
     private final Clock offered;
 
     Partner(Clock own) {
@@ -66,7 +66,7 @@ public final class Gossip {
   private final Replica replica;
   private final NavigableMap<UUID, Partner> partners = new TreeMap<>();
 
-  /** What nodes had that are not linked any more. */
+  /** The last clocks of nodes whose links have ended. */
   private final Map<UUID, Clock> gone = new HashMap<>();
 
   private final Turns clockTurns;
@@ -79,7 +79,7 @@ public final class Gossip {
     this.comparisonTurns = new Turns(self.node());
   }
 
-  /** Returns how many other nodes have all that this one has written up to a number. */
+  /** Returns how many linked nodes have this node's writes up to a sequence number. */
   public int holders(long written) {
     int holders = 0;
     for (Partner partner : partners.values()) {
@@ -88,12 +88,12 @@ public final class Gossip {
     return holders;
   }
 
-  /** Returns how many other nodes can be reached. */
+  /** Returns the number of linked nodes. */
   public int linked() {
     return partners.size();
   }
 
-  /** Returns what other nodes had when they were heard of last. */
+  /** Returns the last reported clock of each node. */
   Map<UUID, Clock> clocks() {
     Map<UUID, Clock> clocks = new HashMap<>(gone);
     partners.forEach(
@@ -105,7 +105,6 @@ public final class Gossip {
     return clocks;
   }
 
-  /** Returns how far other nodes have got. */
   public Map<UUID, Progress> progress() {
     boolean isLarge = !RemoteRoutes.isSmallCluster(partners.size());
     Map<UUID, Progress> progress = new HashMap<>();
@@ -119,7 +118,7 @@ public final class Gossip {
     return progress;
   }
 
-  /** Returns whether this copy has all that another one had when their nodes were linked. */
+  /** Returns whether this node has all writes that another had when their link opened. */
   public boolean hasCaughtUpWith(UUID node) {
     Partner partner = partners.get(node);
     return partner != null && partner.clock != null && replica.clock().covers(partner.first);
@@ -183,7 +182,7 @@ public final class Gossip {
     if (own.hash() != clock) {
       out.send(from, new Seen(own));
     } else if (partner(from).clock != null) {
-      partner(from).clock = own; // What it has told meanwhile may be lost.
+      partner(from).clock = own; // Its clock updates may have been lost.
     }
   }
 
@@ -222,7 +221,7 @@ public final class Gossip {
             || !partner.told.covers(kept.meet(partner.announced));
   }
 
-  /** Tells another node what has come to this one's disk. */
+  /** Sends a node the part of this node's clock that it has not been sent yet. */
   private void tell(UUID to, Clock own, Effects<DurableMessage> out) {
     Partner partner = partner(to);
     if (!partner.told.covers(own)) {
@@ -231,7 +230,7 @@ public final class Gossip {
     }
   }
 
-  /** Expects what others have now by the next round, and returns whether any of it is missing. */
+  /** Makes all reported writes due at the next check, and returns whether any are missing. */
   boolean expectAnnounced(Clock own) {
     boolean isBehind = false;
     for (Partner partner : partners.values()) {
@@ -248,9 +247,9 @@ public final class Gossip {
   }
 
   /**
-   * Returns whether another node knows of all removals that nodes have agreed to forget. Who does
-   * not has to get what this node has first: changes of what was removed could not be told from new
-   * ones. When nobody knows of them, since those who did are lost, all go on with what they have.
+   * Returns whether a node has seen all deletions whose tombstones may have been dropped. If not,
+   * it must catch up first, because its changes to deleted entries would look like new entries. If
+   * all nodes that saw those deletions are lost, every node counts as current.
    */
   boolean isCurrent(UUID node) {
     Clock forgotten = replica.agreed();

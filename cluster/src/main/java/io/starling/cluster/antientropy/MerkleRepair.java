@@ -16,21 +16,21 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what is not as on another node, though both have seen the same writes: a bug, or a bit that
- * has changed. Hashes of spans of keys lead to it, as in a Merkle tree, whose shape is that of the
- * other node's index. Each node mends only itself.
+ * Repairs entries that differ from another node's although both have the same clock, as after a bug
+ * or a flipped bit. It descends the other node's Merkle tree, which has the shape of that node's
+ * index, by comparing the hashes of key ranges. Each node repairs only itself.
  */
 final class MerkleRepair {
 
   private static final long TIMEOUT = Duration.ofSeconds(5).toNanos();
 
   /**
-   * What another node has told of itself last.
+   * Another node's last reported hashes.
    *
-   * @param clock the hash of what it had seen
-   * @param contents the hash of what it had
-   * @param isDoubted whether this node had something else, having seen the same: it may be, when
-   *     something expires or is on its way at that moment
+   * @param clock the hash of its clock
+   * @param contents the hash of its data
+   * @param isDoubted whether the clocks were equal and the data differed. That can happen once
+   *     without damage, while an entry expires or is in flight
    */
   private record Told(long clock, long contents, boolean isDoubted) {
 
@@ -40,13 +40,13 @@ final class MerkleRepair {
   private final Replica replica;
   private final Map<UUID, Told> others = new HashMap<>();
 
-  /** Who is being asked; null for nobody. */
+  /** The node that the running repair queries, or null. */
   private @Nullable UUID asked;
 
-  /** Whether a write counts as it is there, where it is otherwise here. */
+  /** True if the other node's version wins when the two differ. */
   private boolean isRight;
 
-  /** What was found to differ, and has yet to be asked for. */
+  /** The differing key ranges that remain to be queried. */
   private final Deque<Span> differing = new ArrayDeque<>();
 
   private long until;
@@ -67,10 +67,10 @@ final class MerkleRepair {
   }
 
   /**
-   * Called when another node has told what it has.
+   * Handles another node's hashes. The second mismatch in a row starts a repair.
    *
-   * @param clock the hash of what it has seen
-   * @param own the same of this node
+   * @param clock the hash of its clock
+   * @param own the hash of this node's clock
    */
   void compared(
       UUID node, long clock, long own, long contents, long now, Effects<DurableMessage> out) {
@@ -86,8 +86,8 @@ final class MerkleRepair {
   }
 
   /**
-   * Returns whether more nodes have what another one has than what this one has, which is known
-   * when all have seen the same. Of as many, all nodes choose the same.
+   * Returns whether more nodes have the other node's data than this node's. False unless all clocks
+   * are equal. The higher hash breaks a tie, so all nodes agree.
    */
   private boolean isRight(long clock, long theirs) {
     long own = replica.contents().hash(Span.ALL);
@@ -113,7 +113,6 @@ final class MerkleRepair {
     }
   }
 
-  /** Answers another node. */
   void asked(UUID node, Span span, Effects<DurableMessage> out) {
     MerkleTree contents = replica.contents();
     List<MerkleTree.Part> parts = contents.parts(span);
@@ -150,7 +149,7 @@ final class MerkleRepair {
     return node.equals(asked) && span.equals(differing.peek());
   }
 
-  /** Gives up on who does not answer; the next comparison begins anew. */
+  /** Abandons a repair that has timed out. The next comparison restarts it. */
   void woken(long now, Effects<DurableMessage> out) {
     if (asked != null && until - now <= 0) {
       asked = null;

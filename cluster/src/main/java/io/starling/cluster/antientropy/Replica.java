@@ -10,61 +10,61 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** This node's copy of the entries that nodes share. Nothing here waits for the disk. */
+/** This node's replica of the shared entries. No method waits for the disk. */
 public interface Replica {
 
-  /** Returns which writes are in force. */
+  /** Returns the clock of the applied writes. */
   Clock clock();
 
-  /** Returns which of them are on the disk: what a full one did not take is missing. */
+  /** Returns the clock of the writes on disk, which lags if the disk is full. */
   Clock kept();
 
-  /** Returns a part of what another copy has not: see {@link io.starling.store.Store#missing}. */
+  /** Returns a part of what another replica lacks: see {@link io.starling.store.Store#missing}. */
   Delta missing(Clock seen, @Nullable Key after);
 
-  /** Takes over writes of another node; {@link Replication#written} follows if they are new. */
+  /** Applies another node's writes; {@link Replication#written} follows if they are new. */
   void apply(List<Write> writes);
 
   /**
-   * Takes over a part of another copy; {@link Replication#merged} follows.
+   * Merges a part of another replica; {@link Replication#merged} follows.
    *
-   * @param replaces whether what the other copy has no more goes here as well
-   * @param complete what this copy has seen once it has the part
+   * @param replaces whether to delete the entries that the other replica no longer has
+   * @param complete the clock that this replica covers after the merge
    */
   void merge(Delta part, boolean replaces, Clock complete);
 
-  /** Returns what nodes share, to be compared with that of another one. */
+  /** Returns the Merkle tree of the shared entries. */
   MerkleTree contents();
 
   /**
-   * Mends entries: see {@link io.starling.store.Store#heal}; {@link Replication#written} follows.
+   * Repairs entries: see {@link io.starling.store.Store#heal}; {@link Replication#written} follows.
    */
   void heal(List<Write> theirs, boolean areRight);
 
-  /** Returns which other nodes may have a copy, whether they run or not. */
+  /** Returns the other nodes that may have a replica, whether up or down. */
   Set<UUID> others();
 
   /**
-   * Returns what all copies had when removals were settled last: see {@link
+   * Returns the clock up to which all replicas have agreed to drop tombstones: see {@link
    * io.starling.store.View}.
    */
   Clock agreed();
 
   /**
-   * Forgets removals that nobody needs: see {@link io.starling.store.Store#settle}. {@link
-   * Replication#refused} follows if the disk does not take it.
+   * Lets the store drop tombstones: see {@link io.starling.store.Store#settle}. {@link
+   * Replication#refused} follows if the disk write fails.
    */
   void settle(Clock all);
 
   /**
-   * Writes anew what another copy has not: see {@link io.starling.store.Store#renew}. {@link
+   * Rewrites what another replica has not seen: see {@link io.starling.store.Store#renew}. {@link
    * Replication#merged} follows.
    */
   void renew(Clock theirs, Clock forgotten);
 
   /**
-   * Makes parts of other copies, whose rest will not come, writes of this node. {@link
-   * Replication#refused} follows if the disk does not take it.
+   * Turns the parts of an unfinished catch-up into writes of this node. {@link Replication#refused}
+   * follows if the disk write fails.
    */
   void adopt();
 }

@@ -37,23 +37,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replication implements Plane<DurableMessage> {
 
-  /** How long a write may be under way before it counts as missing. */
+  /** How long a write may be in flight before it counts as missing. */
   private static final long PATIENCE = Duration.ofMillis(250).toNanos();
 
-  /** How long a part may take. */
   private static final long PART_TIMEOUT = Duration.ofSeconds(5).toNanos();
 
   /** How often clocks are compared when nothing changes. */
   private static final long COMPARISON = Duration.ofSeconds(10).toNanos();
 
   /**
-   * What is being asked for.
+   * The current request of a catch-up.
    *
-   * @param from who was asked
-   * @param part which part
-   * @param replaces whether what others have no more has to go here as well
-   * @param common what all nodes had seen that have sent parts; null before the first
-   * @param until when somebody else is asked
+   * @param from the node that was asked
+   * @param part the requested part
+   * @param replaces whether to delete the entries that the other nodes no longer have
+   * @param common the intersection of the clocks of all parts so far; null before the first
+   * @param until the deadline, after which another node is asked
    */
   private record Catching(
       UUID from, Wanted part, boolean replaces, @Nullable Clock common, long until) {
@@ -68,32 +67,32 @@ public final class Replication implements Plane<DurableMessage> {
   private final MerkleRepair repair;
   private final CausalStability causalStability = new CausalStability();
 
-  /** What was settled last. */
+  /** The last clock passed to {@code Replica.settle}. */
   private Clock settled = Clock.EMPTY;
 
   private @Nullable Catching catching;
 
-  /** Who was asked and has not answered since the last part came. */
+  /** The nodes that have timed out since the last part arrived. */
   private final Set<UUID> mute = new HashSet<>();
 
   private boolean isMerging;
 
-  /** When the last part came. */
+  /** When the last part arrived. */
   private long mergingSince;
 
-  /** Whether the next part is to be asked for when the time of {@link #catching} is over. */
+  /** Whether the next part is requested only at the deadline of {@link #catching}. */
   private boolean isResting;
 
-  /** Whether there may be parts whose rest does not come: the last start may have left some. */
+  /** Whether an unfinished catch-up may have left parts, perhaps before a restart. */
   private boolean hasLeftovers = true;
 
   private long nextLook;
   private long nextComparison;
 
   /**
-   * Makes the replication of a node that has no link yet.
+   * Starts without links.
    *
-   * @param self who numbers what this node writes
+   * @param self the author of this node's writes
    */
   public Replication(Actor self, Replica replica, long now) {
     this.replica = replica;
@@ -107,12 +106,12 @@ public final class Replication implements Plane<DurableMessage> {
     return gossip;
   }
 
-  /** Returns whether a node is asked for what is missing here that may still answer. */
+  /** Returns whether a catch-up is running with a node that has not timed out. */
   public boolean isCatchingUp() {
     return isMerging || (catching != null && !mute.contains(catching.from));
   }
 
-  // What happens at this node.
+  // Local events.
 
   /**
    * Called when new writes are on this node's disk.
@@ -127,9 +126,9 @@ public final class Replication implements Plane<DurableMessage> {
   }
 
   /**
-   * Called when a part of another copy was taken over, or what has to be safe before that.
+   * Called when {@code Replica.merge} or {@code Replica.renew} has finished.
    *
-   * @param isKept false when it could not be kept
+   * @param isKept false if the disk write failed
    */
   public void merged(boolean isKept, long now, Effects<DurableMessage> out) {
     isMerging = false;
@@ -149,7 +148,7 @@ public final class Replication implements Plane<DurableMessage> {
     look(now, out);
   }
 
-  /** Something that this node wanted to do by itself was not kept: it is due once more. */
+  /** Called when {@code Replica.settle} or {@code Replica.adopt} has failed. Both are retried. */
   public void refused() {
     hasLeftovers = true;
     settled = Clock.EMPTY;
@@ -241,7 +240,7 @@ public final class Replication implements Plane<DurableMessage> {
       catchUp(now, out);
       boolean isBehind = gossip.expectAnnounced(own);
       if (isBehind || !isKept || mayHaveMore) {
-        look(now, out); // Nobody says when the disk has room, and more partners may be waiting.
+        look(now, out); // Polls for disk space, and for partners that still wait.
       }
     }
     if (nextComparison - now <= 0) {
@@ -255,7 +254,7 @@ public final class Replication implements Plane<DurableMessage> {
     wakeAgain(now, out);
   }
 
-  /** What is due later was perhaps asked for while something else was due before. */
+  /** Requests the later wake-ups again, because the alarm keeps only the earliest. */
   private void wakeAgain(long now, Effects<DurableMessage> out) {
     out.wake(nextComparison);
     if (nextLook - now > 0) {
@@ -266,7 +265,7 @@ public final class Replication implements Plane<DurableMessage> {
     }
   }
 
-  /** Forgets removals that all nodes know of. */
+  /** Drops the tombstones that all nodes have seen. */
   private void settle(Clock own) {
     Set<UUID> others = replica.others();
     gossip.retainMembers(others);
@@ -299,12 +298,12 @@ public final class Replication implements Plane<DurableMessage> {
     out.wake(now + PART_TIMEOUT);
   }
 
-  /** Goes on with another node where one has left off. */
+  /** Continues the catch-up with the next node. */
   private void askAnother(Catching last, long now, Effects<DurableMessage> out) {
     if (isMerging) {
-      return; // It is known then what to ask for next.
+      return; // The end of the merge decides the next request.
     }
-    hasLeftovers |= last.common != null; // Perhaps nobody else has what came.
+    hasLeftovers |= last.common != null; // No other node may have those parts.
     catching = null;
     NavigableSet<UUID> nodes = gossip.nodes(); // Taken in turn, because several may hang.
     Stream.concat(nodes.tailSet(last.from, false).stream(), nodes.headSet(last.from, true).stream())
@@ -321,11 +320,11 @@ public final class Replication implements Plane<DurableMessage> {
         || !present.from.equals(from)
         || present.part.seen().hash() != part.seen()
         || !Objects.equals(present.part.after(), delta.after())) {
-      return; // Something else was asked for meanwhile.
+      return; // The answer to an outdated request.
     }
     mute.clear();
     if (!present.replaces && !present.part.seen().covers(delta.forgotten())) {
-      // The other node has forgotten removals that this one may have missed.
+      // The other node has dropped tombstones that this one may have missed.
       catching = new Catching(from, new Wanted(Clock.EMPTY, null), true, null, now);
       isMerging = true;
       mergingSince = now;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Who waits until other nodes have what this one has written.
+ * The pending waits for other nodes to confirm this node's writes.
  *
- * <p>Threads: confined to that of the replication.
+ * <p>Threads: confined to the replication thread.
  */
 final class Acknowledgements {
 
@@ -22,18 +22,18 @@ final class Acknowledgements {
   }
 
   /**
-   * Somebody waits.
+   * Adds a wait.
    *
-   * @param written up to which number this node's writes are meant
-   * @param nodes how many others have to have them
-   * @param held whether they do; who waits completes it when it takes too long
+   * @param written the sequence number of the last write to confirm
+   * @param nodes how many other nodes must confirm it
+   * @param held completes with whether they have; the caller applies the timeout
    */
   void await(long written, int nodes, CompletableFuture<Boolean> held) {
     waiting.add(new Waiting(written, nodes, held));
     settle();
   }
 
-  /** Looks again, when something was heard of other nodes. */
+  /** Completes the waits whose outcome is now known. */
   void settle() {
     waiting.removeIf(this::isSettled);
   }

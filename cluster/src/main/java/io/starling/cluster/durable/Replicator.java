@@ -41,22 +41,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the store of this node equal to those of the others: the shell of {@link Replication}.
+ * Connects {@link Replication} to a thread, the store and the links.
  *
- * <p>Threads: all is done on one of its own, since a search through the store takes time; the
- * public methods are safe for all.
+ * <p>Threads: it has its own thread, because scanning the store takes time. The public methods are
+ * safe for all.
  */
 public final class Replicator implements Correspondent, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
 
-  /** What a part of a store has at most, but for its last entry. */
+  /** The maximum size of a part, not counting its last entry. */
   private static final int PART_BYTES = 256 << 10;
 
-  /** Larger transactions do not go to all at once: the others ask for them in parts. */
+  /** Larger transactions are not broadcast. The other nodes fetch them in parts. */
   private static final int WRITTEN_BYTES_MAX = 256 << 10;
 
-  /** How long an administrator waits for other nodes: the link to a dead one ends before. */
+  /** How long an administrator waits for confirmations. A dead node's link ends sooner. */
   private static final long PATIENCE_MILLIS = 5000;
 
   private final Store store;
@@ -78,14 +78,14 @@ public final class Replicator implements Correspondent, AutoCloseable {
   private volatile Map<UUID, Progress> progress = Map.of();
   private boolean isPublishQueued;
 
-  /** Begins to follow a store, which has to know that it {@linkplain Store#isShared shares}. */
+  /** Starts to replicate a store, which must be set up to {@linkplain Store#isShared share}. */
   public Replicator(Store store) {
     this.store = store;
     this.thread =
         new ScheduledThreadPoolExecutor(
             1,
             task -> Thread.ofPlatform().daemon().name("starling-replication").unstarted(task),
-            new ThreadPoolExecutor.DiscardPolicy()); // It has ended.
+            new ThreadPoolExecutor.DiscardPolicy()); // After the close.
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     this.outbox = new Outbox();
     this.noticeAlarm = new Alarm("store-replication", thread, this::sendNotices);
@@ -136,7 +136,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
               .filter(replication.gossip()::hasCaughtUpWith)
               .collect(Collectors.toUnmodifiableSet());
       isCatchingUp = replication.isCatchingUp();
-      acknowledgements.settle(); // Last, so that whoever has waited sees the rest as well.
+      acknowledgements.settle(); // Last, so that a waiter sees the updates above.
     } catch (RuntimeException bug) {
       LOG.atError().setCause(bug).log("replication failed because of an internal error");
     }
@@ -217,7 +217,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
     };
   }
 
-  /** Tells all linked nodes something that is not kept: who is not linked never hears of it. */
+  /** Broadcasts a notice that is not stored, so a node without a link never gets it. */
   public void notice(byte[] content) {
     Noticed noticed = new Noticed(Octets.of(content));
     run(out -> lines.keySet().forEach(node -> out.send(node, noticed)));
@@ -249,16 +249,16 @@ public final class Replicator implements Correspondent, AutoCloseable {
     notices = listener;
   }
 
-  /** Says who else is a member of the cluster: removals are forgotten when all have seen them. */
+  /** Sets the source of the other members. A tombstone is dropped once all have seen it. */
   public void amongMembers(Supplier<Set<UUID>> all) {
     others = all;
   }
 
   /**
-   * Waits until enough nodes have on disk what this one has written.
+   * Waits until enough nodes have this node's writes on disk.
    *
    * @param nodes how many, this one included
-   * @return whether they do; false after five seconds, and at once when so many cannot be reached
+   * @return false after five seconds, or at once if too few nodes are linked
    */
   public boolean awaitHolders(int nodes) {
     if (nodes <= 1) {
@@ -270,7 +270,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
     return held.completeOnTimeout(false, PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
   }
 
-  /** Sends what the replication wants sent, and wakes it. */
+  /** Performs the replication's sends and wake-ups. */
   private final class Outbox implements Effects<DurableMessage> {
 
     private @Nullable DurableMessage last;
@@ -285,13 +285,13 @@ public final class Replicator implements Correspondent, AutoCloseable {
             });
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // Equal ones are encoded once more, that is all.
+    @SuppressWarnings("ReferenceEquality") // At worst, an equal message is encoded again.
     public void send(UUID node, DurableMessage message) {
       Line line = lines.get(node);
       if (line == null || (message instanceof Written(List<Write> writes) && isLong(writes))) {
         return;
       }
-      if (message != last) { // The same goes to all nodes.
+      if (message != last) { // A broadcast is encoded only once.
         last = message;
         encoded = DurableCodec.write(message);
       }
@@ -303,9 +303,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
       }
     }
 
-    /**
-     * Returns whether writes are surely too long: to encode them would take as much memory again.
-     */
+    /** Detects oversized writes without encoding them, which would double their memory. */
     private static boolean isLong(List<Write> writes) {
       long bytes = 0;
       for (Write write : writes) {
@@ -391,7 +389,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
       again(store.adopt());
     }
 
-    /** Lets the replication try something once more if the disk does not take it. */
+    /** Makes the replication retry if the disk write fails. */
     private void again(CompletableFuture<Long> work) {
       CompletableFuture<Long> _ =
           work.whenComplete(

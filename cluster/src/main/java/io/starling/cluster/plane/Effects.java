@@ -3,15 +3,15 @@ package io.starling.cluster.plane;
 import java.util.UUID;
 
 /**
- * What a {@link Plane} wants done; its shell does it when the plane has returned.
+ * The outputs of a {@link Plane}. Its caller performs them after the plane has returned.
  *
- * @param <M> what nodes send each other
+ * @param <M> the type of messages between nodes
  */
 public interface Effects<M> {
 
-  /** Sends a message to a linked node. It is lost when there is no link any more. */
+  /** Sends a message to a linked node. It is lost if the link has ended. */
   void send(UUID node, M message);
 
-  /** Wakes the plane at a time. An earlier time that was asked for stays in force. */
+  /** Wakes the plane at a time, unless an earlier wake-up is pending. */
   void wake(long at);
 }

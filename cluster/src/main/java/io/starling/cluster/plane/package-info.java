@@ -1,7 +1,7 @@
 /**
- * How nodes agree on control state: each protocol is a {@link io.starling.cluster.plane.Plane}, a
- * state machine that a shell feeds with what happens and the time. So a cluster of any size runs in
- * one thread under a seed, and a run that fails replays exactly.
+ * Each protocol by which nodes agree on control state is a {@link io.starling.cluster.plane.Plane}:
+ * a state machine that is fed events and the time. A test can therefore run a cluster of any size
+ * in one thread from a seed, and replay a failure exactly.
  */
 @NullMarked
 package io.starling.cluster.plane;

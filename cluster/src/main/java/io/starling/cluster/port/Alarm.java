@@ -7,14 +7,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes a plane at the earliest of the times that it has asked for: see {@link
+ * A timer that wakes a plane at the earliest requested time: see {@link
  * io.starling.cluster.plane.Effects#wake}.
  *
- * <p>Threads: belongs to the thread that the plane runs on.
+ * <p>Threads: confined to the plane's thread.
  */
 public final class Alarm {
 
-  /** A plane that fails has not asked for its next time. */
+  /** A plane that throws has not requested its next wake-up. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final GuardedWork work;
@@ -24,10 +24,10 @@ public final class Alarm {
   private long nextAt;
 
   /**
-   * Makes an alarm that is not set.
+   * Creates an alarm that is not set.
    *
    * @param name see {@link GuardedWork}
-   * @param thread the one that the plane runs on
+   * @param thread the plane's thread
    * @param ring wakes the plane
    */
   public Alarm(String name, ScheduledExecutorService thread, Runnable ring) {
@@ -36,7 +36,7 @@ public final class Alarm {
     this.ring = ring;
   }
 
-  /** Sets it to a time, in nanoseconds as {@link System#nanoTime}, unless it rings before. */
+  /** Sets the alarm to a {@link System#nanoTime}, unless it is set to an earlier time. */
   public void set(long at) {
     if (next == null || at - nextAt < 0) {
       cancel();
@@ -52,7 +52,6 @@ public final class Alarm {
     }
   }
 
-  /** Cancels it. */
   public void cancel() {
     if (next != null) {
       next.cancel(false);

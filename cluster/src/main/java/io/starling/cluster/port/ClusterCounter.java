@@ -1,6 +1,6 @@
 package io.starling.cluster.port;
 
-/** What a node counts of its links to others; {@code docs/metrics.md} says what each means. */
+/** The counters of a node's links; {@code docs/metrics.md} describes each. */
 public enum ClusterCounter {
   /** Links that were established. */
   LINKS_OPENED,
@@ -10,23 +10,23 @@ public enum ClusterCounter {
   EVENTS_SENT,
   /** Events that came from other nodes. */
   EVENTS_RECEIVED,
-  /** Events that were under way, in either direction, when a link broke. */
+  /** Events that were in flight, in either direction, when a link broke. */
   EVENTS_LOST,
   /** Calls offered to callees of other nodes. */
   CALLS_SENT,
   /** Calls that other nodes offered to callees of this one. */
   CALLS_RECEIVED,
-  /** Messages that were not sent because too much waited for the network. */
+  /** Messages dropped because a link's queue was full. */
   DROPPED,
   /** Bytes sent to other nodes, before encryption. */
   BYTES_SENT,
   /** Bytes that came from other nodes, after decryption. */
   BYTES_RECEIVED,
-  /** Changes of realms, users and rights sent to other nodes, once for each of them. */
+  /** Store changes sent to other nodes, once for each of them. */
   CHANGES_SENT,
-  /** Bytes sent to other nodes to keep realms, users and rights the same. */
+  /** Bytes sent for store replication. */
   REPLICATION_BYTES_SENT,
-  /** Links between other nodes that this one did not carry because it carries too many. */
+  /** Links that this node refused to relay because it was at its limit. */
   TUNNELS_REFUSED,
   /** Control messages that this node could not forward. Their senders repeat them. */
   PARCELS_DROPPED,
@@ -40,10 +40,10 @@ public enum ClusterCounter {
   REFUSED_TLS,
   /** Connections refused because the other end belongs to another cluster. */
   REFUSED_CLUSTER,
-  /** Connections refused because there is no version of the protocol that both speak. */
+  /** Connections refused for lack of a common protocol version. */
   REFUSED_VERSION,
-  /** Connections refused because two nodes have one id or one name. */
+  /** Connections refused because of a duplicate node id or name. */
   REFUSED_IDENTITY,
-  /** Connections refused because the other end is no node, broke the protocol or was too slow. */
+  /** Connections refused because the peer is not a node, broke the protocol or was too slow. */
   REFUSED_FOREIGN
 }

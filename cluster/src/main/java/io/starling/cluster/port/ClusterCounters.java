@@ -1,21 +1,18 @@
 package io.starling.cluster.port;
 
-/** What a node has counted of its links, for metrics; to be read from any thread. */
+/** The metrics of a node's links. Any thread can read them. */
 public interface ClusterCounters {
 
   /** Returns a count since the node's start. */
   long get(ClusterCounter counter);
 
-  /** Returns the links that work now. */
+  /** Returns the number of links that are up. */
   int links();
 
   /** Returns the links that have connections. In a large cluster, idle links have none. */
   int connectedLinks();
 
-  /**
-   * Returns the links between other nodes that this one carries, since they cannot reach each
-   * other.
-   */
+  /** Returns the number of links that this node relays between other nodes. */
   int tunnels();
 
   /** Returns the members of the cluster that are up, this node included. */
@@ -24,9 +21,9 @@ public interface ClusterCounters {
   /** Returns the members of the cluster that are down. */
   int membersDown();
 
-  /** Returns the changes that the member is missing which is missing most. */
+  /** Returns the largest number of changes that any member lacks. */
   long behind();
 
-  /** Returns the bytes that wait for the network now, of all links. */
+  /** Returns the bytes queued on all links. */
   long queuedBytes();
 }

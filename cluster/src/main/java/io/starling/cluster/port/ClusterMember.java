@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A node that belongs to the cluster, whether it runs or not.
+ * A node that belongs to the cluster, whether up or down.
  *
- * @param name for people
- * @param id made once and kept with the node's data
- * @param address where it is reached; empty while that is not known
- * @param self whether it is the node that was asked
- * @param up whether any node that can be reached has a link to it
+ * @param name its display name
+ * @param id generated once and stored with the node's data
+ * @param address its cluster address; empty while unknown
+ * @param self whether it is this node
+ * @param up whether any reachable node has a link to it
  * @param replaced whether it is down, and a node with another data directory has taken its name
- * @param startedMillis when it started last, by its own clock, in milliseconds since 1970
+ * @param startedMillis its latest start, by its own clock, in milliseconds since 1970
  * @param missing the names of members that are up and that it has no link to
  */
 public record ClusterMember(
@@ -25,7 +25,6 @@ public record ClusterMember(
     long startedMillis,
     List<String> missing) {
 
-  /** Makes an immutable copy. */
   public ClusterMember {
     missing = List.copyOf(missing);
   }
@@ -37,12 +36,12 @@ public record ClusterMember(
     return "starling cluster forget " + (isAmbiguous ? id : name);
   }
 
-  /** Returns this member as one that misses no link. */
+  /** Returns a copy without missing links. */
   public ClusterMember withAllLinks() {
     return new ClusterMember(name, id, address, self, up, replaced, startedMillis, List.of());
   }
 
-  /** Returns this member as one that is down. */
+  /** Returns a copy that is down. */
   public ClusterMember asDown(boolean isReplaced) {
     return new ClusterMember(name, id, address, self, false, isReplaced, startedMillis, List.of());
   }

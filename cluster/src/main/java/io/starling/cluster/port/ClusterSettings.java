@@ -14,19 +14,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node finds the others of its cluster, and how they trust each other.
+ * How a node discovers and authenticates the other nodes.
  *
- * @param name null for a node that is alone; then nothing else of the section is set
- * @param secret what nodes prove to each other to know: one line, or two while it is changed, which
- *     match a node that has either; null only with {@code tls}
- * @param tls null for certificates that nodes make themselves
+ * @param name null for a standalone node, which sets nothing else in this section
+ * @param secret the shared secret: one line, or two during a rotation, which match a node that has
+ *     either; null only with {@code tls}
+ * @param tls null for self-signed certificates
  * @param join {@code HOST[:PORT]}, or the name of an SRV record, which begins with {@code _}
  * @param advertise {@code HOST[:PORT]}, or null
  * @param zone the failure domain that the node runs in, or null
  * @param compression whether calls and events for other zones are compressed
- * @param waitForOthers how long a node that starts waits when nothing comes from others
- * @param acknowledge how many nodes have a change when it is answered, this one included
- * @param limits the bounds of links
+ * @param waitForOthers how long a starting node waits without progress
+ * @param acknowledge how many nodes store a change before it is acknowledged, this one included
+ * @param limits the limits of links
  */
 public record ClusterSettings(
     @Key(
@@ -90,7 +90,7 @@ public record ClusterSettings(
   private static final int SECRET_MIN = 16;
   private static final int SECRETS_MAX = 2;
 
-  /** Refuses what cannot be with a {@link ConfigException}. */
+  /** Throws a {@link ConfigException} for invalid settings. */
   public ClusterSettings {
     join = List.copyOf(join);
     if (name == null
@@ -138,7 +138,7 @@ public record ClusterSettings(
     return entry.startsWith("_");
   }
 
-  /** Returns the secrets, the one to prove first. */
+  /** Returns the secrets, the preferred one first. */
   public List<byte[]> secrets() {
     return secret == null
         ? List.of()
@@ -181,12 +181,12 @@ public record ClusterSettings(
   }
 
   /**
-   * The certificates of a cluster. Whoever has one of the authority may join, so it must be the
-   * cluster's own, or a secret be set as well. The files are read again when they change.
+   * The certificates of a cluster. Any holder of a certificate from the CA can join, so use a
+   * dedicated CA, or also set a secret. The files are reloaded when they change.
    *
-   * @param certificate a PEM file with the node's certificate and those that lead to the authority
+   * @param certificate a PEM file with the node's certificate chain
    * @param key a PEM file with its private key in PKCS #8
-   * @param authority a PEM file with the authority that all nodes' certificates come from
+   * @param authority a PEM file with the CA that issues all nodes' certificates
    */
   public record Tls(
       @Key(applies = Applies.TO_FILE_CONTENT, doc = "PEM file with the node's certificate chain.")
@@ -204,14 +204,14 @@ public record ClusterSettings(
           Path authority) {}
 
   /**
-   * The bounds of links.
+   * The limits of links.
    *
-   * @param queueBytes the bytes of each realm that may wait on each connection to another node;
-   *     above it events are dropped and calls refused
-   * @param silence how long another node may say nothing before it gets no new calls; after twice
-   *     the time the link to it ends
-   * @param handshakeTimeout how long each step of opening a link may take, unless steps time out
-   * @param tunnels how many links the node carries for others that cannot reach each other
+   * @param queueBytes the bytes that each realm can queue on each connection to another node; above
+   *     it, events are dropped and calls refused
+   * @param silence how long another node can be silent before it gets no new calls; its link ends
+   *     after twice that time
+   * @param handshakeTimeout the initial timeout for each step of opening a link
+   * @param tunnels the maximum number of links that the node relays for others
    * @param ringThreshold the number of links up to which all of them stay connected
    * @param idleTimeout how long the connections of an unused link stay open above that number
    */
@@ -269,7 +269,6 @@ public record ClusterSettings(
                       + " close. Applies only above `ring-threshold`, and not to neighbors.")
           Duration idleTimeout) {
 
-    /** The defaults. */
     public static final Limits DEFAULT = Schema.defaults(Limits.class);
   }
 }

@@ -9,15 +9,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster as one node sees it at one moment.
+ * A snapshot of the cluster, as one node sees it.
  *
  * @param name the cluster's name
- * @param members this node first, then the others by name, with those that are not reached now
- * @param problems what an operator should know or mend
+ * @param members this node first, then the others by name, including unreachable ones
+ * @param problems warnings for the operator
  */
 public record ClusterStatus(String name, List<Member> members, List<Problem> problems) {
 
-  /** Makes immutable copies. */
   public ClusterStatus {
     members = List.copyOf(members);
     problems = List.copyOf(problems);
@@ -44,35 +43,34 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
   }
 
   /**
-   * Something between this node and another one.
+   * A problem between this node and another.
    *
-   * @param node the other one's name, or the address where it should be
-   * @param text what is wrong, in a whole sentence
+   * @param node the other node's name, or its expected address
+   * @param text a whole sentence that describes the problem
    */
   public record Problem(Kind kind, String node, String text) {
 
-    /** What is wrong. */
     public enum Kind {
       /** The other node is up, and this one cannot reach it. */
       LINK_DOWN,
-      /** A third node carries the link. */
+      /** A third node relays the link. */
       LINK_CARRIED,
-      /** The clocks of the two differ by much. */
+      /** The two nodes' clocks are far apart. */
       CLOCKS_DIFFER,
-      /** Both have other ids for the same registrations and subscriptions. */
+      /** The two nodes use different ids for the same registrations and subscriptions. */
       IDS_DIFFER,
       /** A check has recently found wrong routes of the other node, or of this one. */
       ROUTES_REPAIRED,
-      /** Nothing is known by a name of the configuration. */
+      /** A configured name cannot be resolved. */
       ADDRESS_UNKNOWN
     }
   }
 
-  /** What there is between this node and another one. */
+  /** The state of the link to a node. */
   public enum State {
     /** A link that works; or this node itself. */
     UP,
-    /** The node has said nothing for a while and gets no new calls. */
+    /** The node has been silent for a while, and gets no new calls. */
     SILENT,
     /** The node is about to stop and takes no new calls. */
     LEAVING,
@@ -83,21 +81,21 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
   }
 
   /**
-   * A node.
+   * The status of one node.
    *
-   * @param name its name; its address while it was never linked
-   * @param id null while it was never linked
-   * @param address where it is reached
-   * @param version the version of its program; empty while it was never linked
+   * @param name its name; its address if it was never linked
+   * @param id null if it was never linked
+   * @param address its cluster address
+   * @param version its Starling version; empty if it was never linked
    * @param zone its availability zone; empty if it has none, or was never linked
    * @param self whether it is this node
-   * @param upSinceMillis when it started, in milliseconds since 1970; 0 when it is not up
-   * @param heardMillis when this node heard from it last, in milliseconds since 1970; 0 for never
+   * @param upSinceMillis when it started, in milliseconds since 1970; 0 if it is not up
+   * @param heardMillis when this node last heard from it, in milliseconds since 1970; 0 for never
    * @param sessions its open sessions
-   * @param roundTripNanos how long an answer takes; 0 when not known
+   * @param roundTripNanos the round-trip time; 0 if unknown
    * @param clockOffsetMillis how far its clock is ahead of this node's
-   * @param refused why the two are not linked, in words that help; null when neither refuses
-   * @param traffic what went over the links to it since this node started
+   * @param refused why one node refuses the other, for the operator; null if neither does
+   * @param traffic the traffic on its links since this node started
    */
   public record Member(
       String name,
@@ -116,15 +114,15 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
       Traffic traffic) {}
 
   /**
-   * What went between two nodes.
+   * The traffic between this node and another.
    *
    * @param eventsSent events sent to it
-   * @param eventsReceived events that came from it
-   * @param eventsLost events that were under way, in either direction, when a link broke
+   * @param eventsReceived events received from it
+   * @param eventsLost events that were in flight, in either direction, when a link broke
    * @param callsSent calls offered to its callees
    * @param callsReceived calls that it offered to callees of this node
-   * @param dropped events and calls that were not sent because too much waited for the network
-   * @param queuedBytes what waits for the network now
+   * @param dropped events and calls dropped because a queue was full
+   * @param queuedBytes the bytes that are queued now
    */
   public record Traffic(
       long eventsSent,
@@ -135,7 +133,6 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
       long dropped,
       long queuedBytes) {
 
-    /** No traffic. */
     public static final Traffic NONE = new Traffic(0, 0, 0, 0, 0, 0, 0);
   }
 }

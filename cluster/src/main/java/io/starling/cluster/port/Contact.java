@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * How well this node is in touch with the others at one moment.
+ * A snapshot of this node's connectivity.
  *
  * @param linked the nodes to which a link is up
  * @param stopped the nodes that have just shut down, or were just removed or replaced

@@ -12,30 +12,30 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The router, as the cluster sees it; tests have one that only remembers. */
+/** The router, as the cluster sees it. Tests use a recording fake. */
 public interface Core {
 
   /**
-   * Takes up what another node has to offer; from any thread.
+   * Applies another node's route changes; from any thread.
    *
-   * @param come the routes that are new, in the order in which they came
-   * @param gone those that are no more
-   * @return false when this node has no such realm, or does not use it: nothing was taken up, and
-   *     {@link io.starling.router.port.RemoteRoutes#opened} tells when it is worth another try
+   * @param come the added routes, in the order of their creation
+   * @param gone the removed routes
+   * @return false, without any change, if this node lacks the realm or does not use it. {@link
+   *     io.starling.router.port.RemoteRoutes#opened} signals when to retry
    */
   boolean install(RemoteNode owner, Uri realm, List<Route> come, List<Route> gone);
 
   /** See {@link io.starling.router.Router#forEachRouteTable}. */
   void forEachRouteTable(Consumer<RouteTable> visitor);
 
-  /** Takes what becomes of other nodes. */
+  /** Returns the listener for state changes of other nodes. */
   NodeListener nodes();
 
   /**
-   * Handles what another node sends.
+   * Handles a message from another node.
    *
-   * @param loop the number of the loop on whose thread this is called
-   * @param message borrowed: its payload may be released when the method has returned
+   * @param loop the index of the calling loop
+   * @param message borrowed: its payload may be released after the call
    * @return false if the message has caused so much output that the next one must wait for a flush
    */
   boolean receive(int loop, RemoteNode from, NodeMessage message);

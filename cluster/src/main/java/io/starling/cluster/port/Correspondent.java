@@ -4,26 +4,27 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Somebody who talks to its likes on other nodes, over the control connections of links.
+ * A component that exchanges messages with its counterparts on other nodes, over the links' control
+ * connections.
  *
- * <p>Threads: called on the cluster's thread, which it must not keep.
+ * <p>Threads: called on the cluster's thread, which it must not block.
  */
 public interface Correspondent {
 
-  /** A way to another node; from any thread. */
+  /** Sends to one other node; from any thread. */
   interface Line {
 
-    /** Sends messages with one write. They are lost when the link has ended. */
+    /** Sends messages with one write. They are lost if the link has ended. */
     void send(List<byte[]> messages);
 
-    /** Returns whether the network takes more now: what can be sent later should be. */
+    /** Returns false under back-pressure. Messages that can wait should then be held back. */
     boolean isWritable();
 
-    /** Ends the link, since the other node does not speak as it should. */
+    /** Ends the link after a protocol violation by the other node. */
     void fail(String reason);
   }
 
-  /** A link works. */
+  /** Called when a link is up. */
   void linked(UUID node, Line line);
 
   /** Called when a link has ended. */
@@ -32,28 +33,24 @@ public interface Correspondent {
   /** Called when the other node has sent a message. */
   void received(UUID node, byte[] message);
 
-  /**
-   * Returns whether this node has all that another one had when they were linked; from any thread.
-   */
+  /** Returns whether this node has all that another had when their link opened; from any thread. */
   boolean hasCaughtUpWith(UUID node);
 
   /**
-   * Returns whether another node is asked for what this one is missing, and may still answer: when
-   * one does not, the next is asked. From any thread.
+   * Returns whether a catch-up is running with a node that has not timed out. After a timeout, the
+   * next node is asked. From any thread.
    */
   boolean isCatchingUp();
 
-  /**
-   * Returns how much this node has fetched since its start of what it was missing; from any thread.
-   */
+  /** Returns the number of writes fetched by catch-ups since the start; from any thread. */
   long learned();
 
   /**
-   * Returns how many changes another node is missing, or was when it was heard of last; -1 when
-   * that is not known. From any thread.
+   * Returns how many changes another node lacked at its last report; -1 if unknown. From any
+   * thread.
    */
   long behind(UUID node);
 
-  /** Returns what it has counted itself since the node's start; from any thread. */
+  /** Returns this component's share of a counter since the start; from any thread. */
   long count(ClusterCounter counter);
 }

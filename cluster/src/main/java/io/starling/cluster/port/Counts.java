@@ -7,10 +7,10 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was counted: of one other node, or of all of them. Each loop has a row of plain numbers that
- * only it writes, and the cluster's own thread has the last one.
+ * The counters for one other node, or for all nodes. Each loop has its own row of counters, and the
+ * cluster's thread has the last row.
  *
- * <p>Threads: a row is written by its thread, all is read by anybody, a little late.
+ * <p>Threads: only its own thread writes a row. Any thread can read slightly stale values.
  */
 @SuppressWarnings("EnumOrdinal") // A count is an addition to a plain array.
 public final class Counts {
@@ -24,9 +24,9 @@ public final class Counts {
   private final long[][] rows;
 
   /**
-   * Makes counts at zero.
+   * Starts at zero.
    *
-   * @param all counts the same once more; null for the counts of all nodes
+   * @param all the totals, which also get each addition; null for the totals themselves
    */
   public Counts(int loops, @Nullable Counts all) {
     this.all = all;
@@ -74,7 +74,7 @@ public final class Counts {
     return sum;
   }
 
-  /** Returns the same, for people. */
+  /** Returns the counters for the cluster status. */
   public Traffic traffic(long queuedBytes) {
     return new Traffic(
         get(ClusterCounter.EVENTS_SENT),

@@ -3,20 +3,19 @@ package io.starling.cluster.port;
 import java.net.InetSocketAddress;
 
 /**
- * A host and a port, as people write them: {@code HOST[:PORT]}, with brackets around the address of
- * IPv6 when a port follows.
+ * A host and a port, written as {@code HOST[:PORT]}. An IPv6 address needs brackets if a port
+ * follows.
  *
  * @param host a name or an address, without brackets
  * @param port 1 to 65535
  */
 public record Endpoint(String host, int port) {
 
-  /** The port of the cluster's listeners, unless another one is given. */
+  /** The default port of the cluster listener. */
   public static final int PORT = 18086;
 
   private static final int PORT_MAX = 65_535;
 
-  /** Checks both parts. */
   public Endpoint {
     if (host.isBlank() || port < 1 || port > PORT_MAX) {
       throw new IllegalArgumentException(
@@ -25,9 +24,9 @@ public record Endpoint(String host, int port) {
   }
 
   /**
-   * Reads an endpoint; without a port it has {@link #PORT}.
+   * Parses an endpoint. The port defaults to {@link #PORT}.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static Endpoint parse(String text) {
     int bracket = text.indexOf(']');
@@ -43,7 +42,7 @@ public record Endpoint(String host, int port) {
     }
   }
 
-  /** Returns an address without its name, unless the name is all that is known. */
+  /** Uses the IP address, or the host name if it is unresolved. */
   public static Endpoint of(InetSocketAddress address) {
     return new Endpoint(
         address.isUnresolved() ? address.getHostString() : address.getAddress().getHostAddress(),

@@ -1,23 +1,21 @@
 package io.starling.cluster.port;
 
-/** Is told what becomes of the members, on the cluster's thread, which it must not keep. */
+/** Receives membership changes on the cluster's thread, which it must not block. */
 public interface MemberListener {
 
-  /** What can become of a member. */
   enum Change {
-    /** It can be reached. */
+    /** The member is reachable. */
     UP,
-    /** Nobody can reach it. */
+    /** No node can reach the member. */
     DOWN,
-    /** It has left the cluster, or was forgotten. */
+    /** The member has left the cluster, or was removed. */
     GONE
   }
 
   /**
    * Called when a member has changed.
    *
-   * @param isForAll whether it is this node that tells clients: of the nodes that reach each other
-   *     one does
+   * @param isForAll whether this node notifies the clients. Only one of the connected nodes does
    */
   void changed(Change change, ClusterMember member, boolean isForAll);
 
@@ -35,9 +33,9 @@ public interface MemberListener {
   default void contactChecked(Contact contact) {}
 
   /**
-   * Called when this node cannot stay in the cluster, and has to stop.
+   * Called when this node cannot stay in the cluster, and must stop.
    *
-   * @param reason for people
+   * @param reason for the operator
    * @param isRequested whether an operator has asked this node to leave
    */
   void excluded(String reason, boolean isRequested);

@@ -1,11 +1,11 @@
 package io.starling.cluster.port;
 
-/** Where a node keeps who the members are while it does not run. */
+/** Stores the member list across restarts. */
 public interface MemberMemory {
 
-  /** Returns what was saved last; empty when nothing was. */
+  /** Returns the last saved list; empty if there is none. */
   byte[] load();
 
-  /** Replaces what was saved, as a whole or not at all; on a thread that may wait. */
+  /** Replaces the saved list atomically, on a thread that may block. */
   void save(byte[] members);
 }

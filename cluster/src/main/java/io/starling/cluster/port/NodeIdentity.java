@@ -3,19 +3,18 @@ package io.starling.cluster.port;
 import java.util.UUID;
 
 /**
- * Who this node is.
+ * The identity of a node.
  *
- * @param name for people, different from that of all others; 1 to 64 characters
- * @param id made once and kept with the node's data, or random where nothing is kept
- * @param start rises with each start of the same id
- * @param version the version of the program
+ * @param name a unique display name of 1 to 64 characters
+ * @param id generated once and stored with the node's data, or random without storage
+ * @param start increases with each start of the same id
+ * @param version the Starling version
  * @param zone the failure domain that the node runs in; empty for none
  */
 public record NodeIdentity(String name, UUID id, long start, String version, String zone) {
 
   private static final int NAME_MAX = 64;
 
-  /** Checks the name. */
   public NodeIdentity {
     if (name.isBlank() || name.length() > NAME_MAX) {
       throw new IllegalArgumentException(

@@ -28,12 +28,11 @@ public final class OwnGeneration {
     this.storage = storage;
   }
 
-  /** Returns the current generation. */
   public Generation get() {
     return current;
   }
 
-  /** Takes the generation that this node shares with another; returns false if there is none. */
+  /** Adopts the generation shared with another node; returns false if there is none. */
   public synchronized boolean join(Generation other) throws IOException {
     Generation shared = current.join(other, System.currentTimeMillis());
     if (shared == null) {

@@ -11,7 +11,6 @@ import java.util.Set;
  */
 public record Workers(Set<String> all, Set<String> leaving, Set<String> full) {
 
-  /** Copies the sets. */
   public Workers {
     all = Set.copyOf(all);
     leaving = Set.copyOf(leaving);

@@ -1,6 +1,6 @@
 /**
- * What the parts of the module share with each other and with those around it: settings, who the
- * node is, what it tells of the cluster, and the router as the cluster sees it.
+ * The types that this module's packages share with each other and with other modules: settings,
+ * node identity, cluster status, and the port to the router.
  *
  * <p>Start here: {@link io.starling.cluster.port.ClusterSettings}, {@link
  * io.starling.cluster.port.ClusterStatus}, {@link io.starling.cluster.port.Core}.
