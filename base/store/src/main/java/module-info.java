@@ -1,7 +1,7 @@
 /**
- * A durable store of small entries: a segmented log with checkpoints on disk, all live entries in
- * memory. It knows nothing of WAMP: keys are names, values are bytes. What memory need not hold is
- * in journals.
+ * A durable store of small entries: a segmented log with checkpoints on disk, and all live entries
+ * in memory. It is independent of WAMP: keys are names, values are bytes. Journals hold data that
+ * need not be in memory.
  *
  * <p>Start here: {@link io.starling.store.Store}, {@link io.starling.store.Transaction}, {@link
  * io.starling.store.log.Journal}.

@@ -3,10 +3,10 @@ package io.starling.store;
 import java.util.UUID;
 
 /**
- * Who numbers writes: a node, as long as its log is whole. With a log that had to be cut off it
- * goes on as another generation, since it may have lost numbers that others have seen.
+ * The author of a sequence of writes: one generation of a node. A truncated log starts a new
+ * generation, because it may have lost counters that other nodes have seen.
  *
- * @param node the identity of the node, made once for a directory
+ * @param node the node's identity, created once per directory
  * @param generation from 1
  */
 public record Actor(UUID node, int generation) implements Comparable<Actor> {

@@ -5,34 +5,34 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which removals nodes agree to forget. It is an entry that nodes share, so those who have seen the
- * same writes remember the same.
+ * The tombstones that the nodes have agreed to discard. It is stored as a shared entry, so nodes
+ * that have seen the same writes keep the same tombstones.
  *
- * <p>A removal goes in two steps. First, all nodes have seen it, and all that was written without
- * knowledge of it: it is settled. From then on it removes nothing that comes later, so a new entry
- * of the same key need not know of it. When all nodes know that it is settled, it goes.
+ * <p>A tombstone is discarded in two steps. It is <em>settled</em> once all nodes have seen it and
+ * all concurrent writes. It then removes nothing that arrives later, so a new entry with its key
+ * need not list it in its context. It is <em>gone</em> once all nodes know that it is settled.
  *
  * @param settled writes that all nodes have seen
- * @param gone those of them whose removals are not remembered any more
+ * @param gone the settled writes whose tombstones are discarded
  */
 record Agreement(Clock settled, Clock gone) {
 
   static final Key KEY = new Key("", "removals", "");
 
-  /** The field of what is gone; what is settled has the entry's first field. */
+  /** The field that stores {@code gone}. {@code settled} is in {@code Cell.WHOLE}. */
   static final String GONE = "gone";
 
   private static final Agreement NONE = new Agreement(Clock.EMPTY, Clock.EMPTY);
 
-  /** Returns what the nodes have agreed on that wrote an index. */
+  /** Reads the agreement that is stored in an index. */
   static Agreement of(Index index) {
     @Nullable Entry entry = index.get(KEY);
     return entry == null ? NONE : new Agreement(join(entry, Cell.WHOLE), join(entry, GONE));
   }
 
   /**
-   * What several nodes have written at once holds together. What faulty memory has changed counts
-   * as nothing, until other nodes mend it.
+   * Joins the clocks that nodes wrote concurrently. A value corrupted in memory is ignored until it
+   * is repaired from other nodes.
    */
   private static Clock join(Entry entry, String field) {
     Clock joined = Clock.EMPTY;
@@ -40,11 +40,11 @@ record Agreement(Clock settled, Clock gone) {
     for (Cell cell : entry.cellArray()) {
       byte[] value = cell.bytes();
       if (value != null && cell.field().equals(field) && !Arrays.equals(value, last)) {
-        last = value; // Many nodes write the same at once.
+        last = value; // Many nodes write the same value concurrently.
         try {
           joined = joined.join(WireForm.clock(value));
         } catch (IOException damaged) {
-          // The comparison with other nodes finds it.
+          // Merkle repair detects it.
         }
       }
     }

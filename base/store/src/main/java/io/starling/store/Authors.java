@@ -5,32 +5,32 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who numbers the writes of this node.
+ * The actors under which this node numbers its writes.
  *
- * <p>A node that shares entries with others begins to count anew with each start, as another actor:
- * its directory may be an old copy, and the others may have seen what was written since. What it
- * does not share has an actor of its own, so that others never miss a number.
+ * <p>A cluster node uses a new actor after each start: its directory may be an old copy, and other
+ * nodes may have seen later writes. Local entries have their own actor, so that other nodes see no
+ * gaps in the counters.
  *
- * @param shared of entries that other nodes get
- * @param unshared of those that stay here
- * @param isShared tells them apart
+ * @param shared the actor for replicated entries
+ * @param unshared the actor for local entries
+ * @param isShared true for the keys of replicated entries
  */
 record Authors(Actor shared, Actor unshared, Predicate<Key> isShared) {
 
-  /** The generation of actors that other nodes never hear of. */
+  /** The generation of the actor for local entries. */
   static final int UNSHARED = 0;
 
-  /** Where it is kept what all nodes have seen; no entry while there is no other node. */
+  /** The entry with the clock of writes that all nodes have seen; absent on a single node. */
   static final Key STABLE = new Key("", "store", "stable");
 
-  /** Those that drew no number: such as logs that were cut off. */
+  /** Lower generations are not random: they count the truncations of a log. */
   private static final int COUNTED_GENERATIONS = 1 << 16;
 
   /**
-   * Chooses them.
+   * Chooses the actors for this start.
    *
-   * @param log who the log belongs to, with its generation
-   * @param fresh drawn for this start
+   * @param log the log's node and generation
+   * @param fresh a random value for this start
    */
   static Authors of(Actor log, @Nullable Predicate<Key> isShared, UUID fresh) {
     if (isShared == null) {

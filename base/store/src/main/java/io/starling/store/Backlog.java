@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The end of the log that is in memory only: what other nodes have changed while the disk takes
- * nothing. It is in force, and is written as soon as there is room.
+ * The tail of the log that is only in memory: changes from other nodes that could not be written to
+ * disk. They are already applied, and are written as soon as there is space.
  *
  * <p>Threads: one at a time.
  */
@@ -39,7 +39,7 @@ final class Backlog {
     return records.element().kind;
   }
 
-  /** Returns the next records of one kind, at least one and about as much as is wanted. */
+  /** Returns the next records of one kind: at least one, and about {@code wanted} bytes. */
   List<ByteBuffer> next(int wanted) {
     List<ByteBuffer> next = new ArrayList<>();
     long length = 0;
@@ -47,13 +47,13 @@ final class Backlog {
       if (waiting.kind != kind() || length >= wanted) {
         break;
       }
-      next.add(waiting.payload.duplicate()); // The log reads it, and may fail to write it.
+      next.add(waiting.payload.duplicate()); // A failed write would consume the original.
       length += waiting.payload.remaining();
     }
     return next;
   }
 
-  /** Lets go the first records, which are on the medium. */
+  /** Removes the first records, after they were synced. */
   void remove(int count) {
     for (int i = 0; i < count; i++) {
       bytes -= records.remove().payload.remaining();

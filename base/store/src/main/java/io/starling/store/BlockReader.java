@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads blocks as {@link BlockWriter} writes them. Names and actors that it has read before are the
- * same objects again.
- */
+/** Reads the blocks of a {@link BlockWriter}. It interns names and actors. */
 final class BlockReader {
 
   private final ValueCodec codec;
@@ -29,7 +26,7 @@ final class BlockReader {
     this.conflicts = conflicts;
   }
 
-  /** Begins a block; returns how many items it has. */
+  /** Starts reading a block, and returns its number of items. */
   int begin(ByteBuffer newBlock) throws IOException {
     block = newBlock;
     names.clear();
@@ -100,14 +97,14 @@ final class BlockReader {
     return hlc;
   }
 
-  /** Reads a clock, and how often realms were dropped. */
+  /** Reads a clock, and adds the realms' incarnations to the map. */
   Clock clock(Map<String, Integer> incarnations) throws IOException {
     Clock.Builder clock = new Clock.Builder(Clock.EMPTY);
     facts(clock, incarnations);
     return clock.build();
   }
 
-  /** Reads a part of a store, which all items are that are left of the block. */
+  /** Reads a delta from the remaining items of the block. */
   Delta delta(int items) throws IOException {
     Map<String, Integer> incarnations = new HashMap<>();
     Clock clock = clock(incarnations);
@@ -121,7 +118,7 @@ final class BlockReader {
     return new Delta(clock, forgotten, incarnations, after, last, writes);
   }
 
-  /** Reads a key that may be missing. */
+  /** Reads an optional key. */
   @Nullable Key place() throws IOException {
     return integer() == 0 ? null : key();
   }
@@ -192,7 +189,7 @@ final class BlockReader {
     return bytes;
   }
 
-  /** Returns the number of elements that follow, each of a byte at least. */
+  /** Reads an element count, and checks it: each element takes at least one byte. */
   private int count() throws IOException {
     int count = integer();
     need(count);

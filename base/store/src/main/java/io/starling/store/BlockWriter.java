@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a block: the payload of one record of the log, or of one frame of a checkpoint. Numbers
- * are varints of 7 bits, low first; texts are UTF-8 behind their length.
+ * are varints of 7 bits, low first; strings are a length followed by UTF-8.
  *
  * <pre>
- *  names    count, texts               realms, types and fields; ids are written where they stand
+ *  names    count, strings             realms, types and fields; ids are written inline
  *  actors   count, of each 16 bytes of node and the generation
  *  body     count of items, then items as the kind of the record says
  *
@@ -82,7 +82,7 @@ final class BlockWriter {
     }
   }
 
-  /** Writes what there is beside the entries. */
+  /** Writes the store's metadata as one item. */
   void facts(long hlc, Clock clock, Map<String, Integer> incarnations) {
     items++;
     number(hlc);
@@ -101,7 +101,7 @@ final class BlockWriter {
         });
   }
 
-  /** Writes a part of a store, with these writes. */
+  /** Writes a delta, with the given writes instead of its own. */
   void delta(Delta delta, List<Write> writes) {
     facts(0, delta.clock(), delta.incarnations());
     facts(0, delta.forgotten(), Map.of());
@@ -110,7 +110,7 @@ final class BlockWriter {
     writes.forEach(this::write);
   }
 
-  /** Writes a key that may be missing. */
+  /** Writes an optional key. */
   void place(@Nullable Key key) {
     items++;
     number(key == null ? 0 : 1);

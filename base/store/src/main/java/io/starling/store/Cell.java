@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One write of one field of an entry. Immutable.
  *
- * <p>The field {@link #WHOLE} is special: to remove it removes the entry with all its fields.
+ * <p>Removing the field {@link #WHOLE} removes the entry with all its fields.
  */
 public final class Cell {
 
-  /** The name of the field of entries that have but one. */
+  /** The field name of a single-field entry. */
   public static final String WHOLE = "";
 
   private final String field;
@@ -34,7 +34,6 @@ public final class Cell {
     this.expires = expires;
   }
 
-  /** Returns the name of the field. */
   public String field() {
     return field;
   }
@@ -49,14 +48,14 @@ public final class Cell {
     return hlc;
   }
 
-  /** Returns what it has overwritten. */
+  /** Returns the writes that this one overwrote. */
   public Context context() {
     return context;
   }
 
   /**
-   * Returns when it ends to hold, or when it need not be remembered any longer that the write
-   * removed something, in milliseconds since 1970; 0 for never.
+   * Returns when the value expires or, for a removal, when it can be discarded. In epoch
+   * milliseconds; 0 for never.
    */
   public long expires() {
     return expires;
@@ -72,7 +71,7 @@ public final class Cell {
     return value == null && field.equals(WHOLE);
   }
 
-  /** Returns the value, a copy; null when this is a removal. */
+  /** Returns a copy of the value; null for a removal. */
   public byte @Nullable [] value() {
     return value == null ? null : value.clone();
   }
@@ -87,17 +86,17 @@ public final class Cell {
     return new Cell(field, dot, hlc, context, other, expires);
   }
 
-  /** Returns how many bytes the value has; 0 for a removal. */
+  /** Returns the value's length in bytes; 0 for a removal. */
   public int length() {
     return value == null ? 0 : value.length;
   }
 
-  /** Returns whether another copy of this write has the same content, as it should. */
+  /** Returns whether a copy of this write has the same time and value, as it should. */
   boolean saysTheSame(Cell copy) {
     return hlc == copy.hlc && Arrays.equals(value, copy.value);
   }
 
-  /** Returns whether the other is the same write; its content is the same then. */
+  /** Compares only the dot and the field, which determine the content. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Cell cell && cell.dot.equals(dot) && cell.field.equals(field);

@@ -7,7 +7,7 @@ import io.starling.store.log.CheckpointFile;
 import java.io.IOException;
 import java.util.Iterator;
 
-/** An image of all entries that is being written, block by block. */
+/** A snapshot of all entries that is being written, block by block. */
 final class Checkpoint {
 
   private static final int BLOCK = 1 << 16;
@@ -25,9 +25,9 @@ final class Checkpoint {
   }
 
   /**
-   * Writes a part. Any thread may do so, one at a time.
+   * Writes the next block. Any thread may call it, one at a time.
    *
-   * @return false when that was the last and all is on the medium
+   * @return false once the checkpoint is complete and synced
    */
   boolean step() throws IOException {
     while (entries.hasNext() && image.length() < BLOCK) {

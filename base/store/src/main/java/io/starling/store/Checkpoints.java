@@ -73,7 +73,7 @@ final class Checkpoints {
     }
   }
 
-  /** Is told that a checkpoint is complete. */
+  /** Records a completed checkpoint, and deletes obsolete files. */
   void finished(Checkpoint checkpoint) {
     isCheckpointing = false;
     counts.add(StoreCounter.CHECKPOINTS, 1);
@@ -84,7 +84,7 @@ final class Checkpoints {
     }
   }
 
-  /** Is told that a checkpoint could not be written. */
+  /** Cleans up after a checkpoint that was not completed. */
   void abandoned(Checkpoint checkpoint, Exception reason) {
     isCheckpointing = false;
     if (reason instanceof StoreException.Closed) {

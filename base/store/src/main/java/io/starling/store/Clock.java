@@ -12,12 +12,13 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The set of all writes that a node has seen: for each actor all up to a counter, its head. What is
- * in the clock and not in the map was overwritten or removed. Immutable.
+ * A vector clock: the writes that a node has seen. For each actor, it holds the highest counter,
+ * called the head. A write that is in the clock but not in the store was overwritten or removed.
+ * Immutable.
  */
 public final class Clock {
 
-  /** Of a node that has seen nothing. */
+  /** The clock of a node that has seen no write. */
   public static final Clock EMPTY = new Clock(new Actor[0], new long[0]);
 
   /** Sorted, so that two clocks are compared and combined in one pass. */
@@ -37,7 +38,7 @@ public final class Clock {
         heads.values().stream().mapToLong(Long::longValue).toArray());
   }
 
-  /** Returns the actors of which any write was seen. */
+  /** Returns the actors with at least one write in this clock. */
   public List<Actor> actors() {
     return List.of(actors);
   }
@@ -47,13 +48,13 @@ public final class Clock {
     return dot.counter() <= head(dot.actor());
   }
 
-  /** Returns up to which counter the writes of an actor were seen; 0 for none. */
+  /** Returns the highest counter seen from an actor; 0 for none. */
   public long head(Actor actor) {
     int index = Arrays.binarySearch(actors, actor);
     return index < 0 ? 0 : heads[index];
   }
 
-  /** Returns whether all that another clock has was seen. */
+  /** Returns whether this clock includes all writes of the other. */
   public boolean covers(Clock other) {
     if (other.actors.length > actors.length) {
       return false;
@@ -71,7 +72,7 @@ public final class Clock {
     return true;
   }
 
-  /** Returns how many writes another clock has that this one has not. */
+  /** Returns how many of the other clock's writes this one lacks. */
   public long lacking(Clock other) {
     long lacking = 0;
     for (int i = 0; i < other.actors.length; i++) {
@@ -80,7 +81,7 @@ public final class Clock {
     return lacking;
   }
 
-  /** Returns what was seen by both. */
+  /** Returns the intersection of the clocks. */
   public Clock meet(Clock other) {
     if (other.covers(this)) {
       return this;
@@ -88,7 +89,7 @@ public final class Clock {
     return covers(other) ? other : combine(other, Math::min);
   }
 
-  /** Returns what was seen by either. */
+  /** Returns the union of the clocks. */
   public Clock join(Clock other) {
     if (covers(other)) {
       return this;
@@ -96,7 +97,7 @@ public final class Clock {
     return other.covers(this) ? other : combine(other, Math::max);
   }
 
-  /** Returns the part of this clock that another has not, with the heads as they are here. */
+  /** Returns this clock's heads that are higher than the other clock's. */
   public Clock beyond(Clock other) {
     return combine(other, (ours, theirs) -> ours > theirs ? ours : 0);
   }
@@ -147,14 +148,16 @@ public final class Clock {
     return size;
   }
 
-  /** Returns the part that nodes share. */
+  /** Returns this clock without the actors of local entries. */
   Clock shared() {
     NavigableMap<Actor, Long> shared = heads();
     shared.keySet().removeIf(actor -> actor.generation() == Authors.UNSHARED);
     return of(shared);
   }
 
-  /** Returns a clock in which each realm counts how often it was dropped. It hashes every name. */
+  /**
+   * Returns a clock with one actor per realm, whose head counts its drops. It hashes every name.
+   */
   static Clock ofDrops(Map<String, Integer> incarnations) {
     NavigableMap<Actor, Long> drops = new TreeMap<>();
     incarnations.forEach(
@@ -165,7 +168,7 @@ public final class Clock {
     return of(drops);
   }
 
-  /** Returns a number that is the same for equal clocks, in all processes. */
+  /** Returns a hash that is stable across processes. */
   public long hash() {
     long hash = 0;
     for (int i = 0; i < actors.length; i++) {

@@ -4,22 +4,22 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Decides between concurrent writes: such as neither of two nodes knew of the other's. A store
- * whose writes all come from its own node never asks.
+ * Resolves conflicts between concurrent writes, which two nodes made without seeing each other's. A
+ * store that has only its own node's writes never uses it.
  *
- * <p>All nodes must decide alike. Threads: any.
+ * <p>All nodes must decide the same way. Threads: any.
  */
 public interface Conflicts {
 
-  /** The later write holds, of a removed and a changed entry the removal. */
+  /** The last write wins, and a removal wins over a concurrent change. */
   Conflicts LATEST = new Conflicts() {};
 
-  /** Returns whether an entry is gone that one node has removed and another changed. */
+  /** Returns whether removing an entry wins over a concurrent change to it. */
   default boolean removalWins(Key key) {
     return true;
   }
 
-  /** Returns the order of concurrent writes of a field; the greatest of them holds. */
+  /** Returns the order of a field's concurrent writes; the greatest wins. */
   default Comparator<Cell> order(Key key) {
     return Latest.ORDER;
   }
@@ -34,8 +34,9 @@ public interface Conflicts {
   }
 
   /**
-   * Returns whether a write gives way to what other nodes have when its node comes to them after
-   * they have forgotten removals. Others are written {@linkplain Store#renew anew} then, and hold.
+   * Returns whether a write yields to the other nodes' state if its node joins them after they have
+   * discarded tombstones. Writes that do not yield are {@linkplain Store#renew rewritten}, and
+   * survive.
    */
   default boolean yields(Key key, Cell cell) {
     return false;

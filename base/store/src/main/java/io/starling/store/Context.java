@@ -6,22 +6,21 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The writes that another write has overwritten: one dot for each actor, which stands for the
- * actor's earlier writes of the same field too.
+ * A causal context: the writes that a write has overwritten. It has one dot per actor, which also
+ * covers that actor's earlier writes of the same field.
  *
- * @param dots sorted, of different actors
+ * @param dots sorted, at most one per actor
  */
 public record Context(List<Dot> dots) {
 
-  /** Of a write that has overwritten nothing. */
+  /** The context of a write that overwrote nothing. */
   public static final Context EMPTY = new Context(List.of());
 
-  /** Copies the list. */
   public Context {
     dots = List.copyOf(dots);
   }
 
-  /** Returns the context of a write whose author has seen a clock. */
+  /** Returns a context that covers all writes in a clock. */
   static Context of(Clock clock) {
     List<Dot> dots = new ArrayList<>();
     clock.forEach((actor, head) -> dots.add(new Dot(actor, head)));
@@ -43,7 +42,7 @@ public record Context(List<Dot> dots) {
     return new Context(List.copyOf(latest.values()));
   }
 
-  /** Returns the context of a write whose author has seen a clock as well. */
+  /** Returns this context, extended by all writes in a clock. */
   Context with(Clock clock) {
     TreeMap<Actor, Dot> latest = new TreeMap<>();
     dots.forEach(dot -> latest.put(dot.actor(), dot));

@@ -28,11 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The store without threads and without a clock: a batch of requests and the time go in, and are on
- * the disk, visible and answered when the call returns. The simulation of power cuts drives it as
- * {@link Store} does.
+ * The store's logic, without threads or a clock. It takes a batch of requests and the time. When
+ * the call returns, the requests are on disk, visible and completed. The power failure simulation
+ * drives it just as {@link Store} does.
  *
- * <p>Threads: one, but for {@link #view()}, {@link #listen} and {@link #count}.
+ * <p>Threads: one, except for {@link #view()}, {@link #listen} and {@link #count}.
  */
 final class Core implements Closeable {
 
@@ -51,13 +51,13 @@ final class Core implements Closeable {
   private volatile View view;
   private final Backlog backlog = new Backlog();
 
-  /** How many records the view has that the log has not: those of the backlog, or lost ones. */
+  /** The number of records in the view but not in the log: backlogged or lost. */
   private final AtomicLong unwritten = new AtomicLong();
 
-  /** What is on the medium of what nodes share; null when that is all of the view. */
+  /** The clock of the shared writes on disk; null if the whole view is on disk. */
   private volatile @Nullable Clock kept;
 
-  /** Why the disk has not taken the last record; null when it has. */
+  /** Why the last record could not be written; null if it was written. */
   private volatile @Nullable StoreException shortage;
 
   private volatile @Nullable StoreException failure;
@@ -84,7 +84,7 @@ final class Core implements Closeable {
   /**
    * Opens a store.
    *
-   * @param fresh drawn for this opening; the identity of the node, should the disk be empty
+   * @param fresh a random value for this start; becomes the node's identity if the disk is empty
    */
   static Core open(Disk disk, StoreSettings settings, UUID fresh, long now) throws IOException {
     Loading loading = new Loading(settings, now);
@@ -101,10 +101,10 @@ final class Core implements Closeable {
   }
 
   /**
-   * A store that was alone has forgotten removals as it liked, of all that it has seen; one that is
-   * alone now will do so.
+   * Records a switch between single-node and cluster mode. A single node discards tombstones on its
+   * own, so any write that it has seen may have lost its tombstone.
    *
-   * @throws IOException when that cannot be noted: removed entries might come back from others
+   * @throws IOException if the switch cannot be stored: other nodes could resurrect removed entries
    */
   private void meetOthers(long now) throws IOException {
     Entry kept = view.get(Authors.STABLE);
@@ -127,13 +127,13 @@ final class Core implements Closeable {
     }
   }
 
-  /** What has become of a request before its batch is written. */
+  /** A request's result, before its batch is written. */
   private record Outcome(
       Request request, @Nullable Commit commit, @Nullable StoreException refusal) {}
 
   /**
-   * Carries out requests, in order, and answers all of them. What the disk does not take is
-   * refused, unless another node has written it: that is in force all the same.
+   * Executes requests in order, and completes all of them. A request that cannot be written to disk
+   * is refused, except that writes from other nodes are still applied.
    */
   void handle(List<? extends Request> batch, long now) {
     writeBacklog();
@@ -152,14 +152,14 @@ final class Core implements Closeable {
     handleTogether(batch.subList(from, batch.size()), now);
   }
 
-  /** Takes the records of a transaction, all of them or none. */
+  /** Stores the records of a transaction, all or none. */
   private interface Recorder {
 
-    /** Throws a {@link StoreException} when it does not. */
+    /** Throws a {@link StoreException} on failure. */
     void append(int kind, List<ByteBuffer> records);
   }
 
-  /** Returns why nothing can be written now; null when it may be tried. */
+  /** Returns why nothing can be written now; null if a write can be tried. */
   private @Nullable StoreException hindrance() {
     return failure == null && !backlog.isEmpty() ? shortage : failure;
   }
@@ -167,7 +167,7 @@ final class Core implements Closeable {
   private boolean isInForceWithoutDisk(Request request) {
     return switch (request) {
       case Request.Apply _, Request.Merge _ -> true;
-      // They number writes of this node. When the disk has failed, one that it has may come back.
+      // These assign local counters. After a disk failure, one may already be used on disk.
       case Request.Adopt _, Request.Renew _ -> failure == null;
       case Request.Transact _, Request.Settle _, Request.Heal _ -> false;
     };
@@ -183,7 +183,7 @@ final class Core implements Closeable {
     }
   }
 
-  /** Remembers what others have; of this node's own requests, only those with nothing to write. */
+  /** Backlogs remote changes. A local request succeeds only if it writes nothing. */
   private void handleWithoutDisk(Request request, StoreException reason, long now) {
     Recorder recorder =
         isInForceWithoutDisk(request)
@@ -196,7 +196,7 @@ final class Core implements Closeable {
     }
   }
 
-  /** Returns why the disk does not take it, or null when the request is answered. */
+  /** Returns why the request could not be written, or null if it was completed. */
   private @Nullable StoreException handleAlone(Request request, Recorder recorder, long now) {
     Draft draft = new Draft(settings, authors, forgetting, view);
     try {
@@ -207,7 +207,7 @@ final class Core implements Closeable {
     } catch (StoreException notWritten) {
       return notWritten;
     } catch (RuntimeException bug) {
-      blocks.take(); // What was encoded of it is not to be in the next record.
+      blocks.take(); // Keeps its partial encoding out of the next record.
       request.done().completeExceptionally(bug);
     }
     return null;
@@ -235,7 +235,7 @@ final class Core implements Closeable {
     merge.done().complete(view.version());
   }
 
-  /** Carries out a transaction that may need several records, without having all of them. */
+  /** Executes a transaction that may span several records, encoding one at a time. */
   private void handleLarge(Draft draft, Request request, Recorder recorder, long now) {
     Outcome outcome = carryOut(draft, request, last() + 1, now);
     if (outcome.commit != null) {
@@ -296,7 +296,7 @@ final class Core implements Closeable {
           records.add(record(outcome.commit));
         }
       } catch (RuntimeException bug) {
-        // The draft has part of it: begin anew without it.
+        // The draft has part of this request: restart the batch without it.
         request.done().completeExceptionally(bug);
         blocks.take();
         handleTogether(batch.stream().filter(other -> !other.done().isDone()).toList(), now);
@@ -363,10 +363,10 @@ final class Core implements Closeable {
     hasRoom();
   }
 
-  /** Adds to the view what the log does not. */
+  /** Accounts for records that enter the view without being in the log. */
   private void remember(int kind, List<ByteBuffer> records) {
     if (kept == null) {
-      kept = view.sharedClock(); // Before others see what is not.
+      kept = view.sharedClock(); // Before readers can see unwritten changes.
     }
     unwritten.addAndGet(records.size());
     if (failure == null) {
@@ -377,7 +377,7 @@ final class Core implements Closeable {
     }
   }
 
-  /** Writes what waits for the disk, if that has room by now. */
+  /** Writes the backlog, if the disk has space again. */
   private void writeBacklog() {
     try {
       while (!backlog.isEmpty()) {
@@ -417,12 +417,12 @@ final class Core implements Closeable {
     }
   }
 
-  /** Returns the number of the last record, whether the log has it or not. */
+  /** Returns the number of the last record, including unwritten ones. */
   private long last() {
     return log.last() + unwritten.get();
   }
 
-  /** Takes no more changes. */
+  /** Marks the store as failed, so that it refuses further changes. */
   StoreException fail(Throwable cause) {
     StoreException known = failure;
     if (known != null) {
@@ -440,7 +440,7 @@ final class Core implements Closeable {
     request.done().completeExceptionally(reason);
   }
 
-  /** Returns who is to be told of what is new in the view. */
+  /** Makes a view visible, and returns the listeners to notify of its changes. */
   List<Listener> publish(View newView) {
     synchronized (listeners) {
       view = newView;
@@ -492,7 +492,7 @@ final class Core implements Closeable {
     }
   }
 
-  /** Does what is due with time; to be called now and then, at least each second. */
+  /** Runs the time-based work. Call it at least once per second. */
   void tick(long now) {
     if (now - lastTickMillis < TICK_MILLIS && now >= lastTickMillis) {
       return;
@@ -555,8 +555,8 @@ final class Core implements Closeable {
   /**
    * Begins a checkpoint; {@link #finished} or {@link #abandoned} must follow.
    *
-   * @return null when one is being written, or when it cannot be begun: it includes no more than
-   *     the log does
+   * @return null if one is being written or it cannot be started. A checkpoint must not include
+   *     changes that the log lacks.
    */
   @Nullable Checkpoint checkpoint(long now) {
     return kept == null ? checkpoints.begin(view, now) : null;
@@ -570,7 +570,7 @@ final class Core implements Closeable {
     checkpoints.abandoned(checkpoint, reason);
   }
 
-  /** Tells a listener of all changes behind the view that is returned. */
+  /** Adds a listener, which receives all changes after the returned view. */
   View listen(Listener listener) {
     synchronized (listeners) {
       listeners.add(listener);
@@ -582,7 +582,7 @@ final class Core implements Closeable {
     listeners.remove(listener);
   }
 
-  /** Returns what is on the medium, and what other nodes have changed since it took nothing. */
+  /** Returns the entries on disk, plus the remote changes that could not be written. */
   View view() {
     return view;
   }
@@ -591,24 +591,24 @@ final class Core implements Closeable {
     return log.cuts();
   }
 
-  /** Returns which writes are on the medium of those that nodes share. */
+  /** Returns the clock of the shared writes that are on disk. */
   Clock kept() {
-    View present = view; // First: what it has is on the medium unless `kept` tells otherwise.
+    View present = view; // Read first: it is all on disk unless `kept` is set.
     Clock known = kept;
     return known == null ? present.sharedClock() : known;
   }
 
-  /** Returns why the disk takes nothing now; null when it does. */
+  /** Returns why the disk refuses writes; null if it accepts them. */
   @Nullable StoreException shortage() {
     return shortage;
   }
 
-  /** Returns how many changes of other nodes are in force and not on the medium. */
+  /** Returns the number of remote changes that are applied but not on disk. */
   long unwritten() {
     return unwritten.get();
   }
 
-  /** Returns why it takes no changes any more; null while it does. */
+  /** Returns why the store has failed; null if it has not. */
   @Nullable StoreException failure() {
     return failure;
   }
@@ -622,17 +622,17 @@ final class Core implements Closeable {
     return authors.shared();
   }
 
-  /** Returns whether other nodes get an entry. */
+  /** Returns whether an entry is replicated. */
   boolean isShared(Key key) {
     return authors.isShared().test(key);
   }
 
-  /** Returns a part of what another store has not: see {@link Store#missing}. */
+  /** See {@link Store#missing}. */
   Delta missing(Clock seen, @Nullable Key after, int bytes) {
     return Missing.find(view, forgetting, authors, seen, after, bytes);
   }
 
-  /** Returns what nodes share, as it is now. */
+  /** Returns a snapshot of the shared entries. */
   MerkleTree contents() {
     return new MerkleTree(view, authors);
   }

@@ -5,16 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of what one store has and another has not: see {@link Store#missing}.
+ * One page of the writes that another store lacks: see {@link Store#missing}.
  *
- * @param clock what the store had seen
- * @param forgotten what it has seen and may have forgotten that it was removed: who has not seen
- *     all of this has to begin with {@link Clock#EMPTY}, and {@linkplain Store#replace replace} its
- *     own entries
- * @param incarnations of realms that were dropped: how often
- * @param after the key behind which the part begins; null for the first part
- * @param last the key up to which the store was searched; null when that was the end of it
- * @param writes of entries, in the order of their keys
+ * @param clock the sender's clock
+ * @param forgotten writes whose tombstones the sender may have discarded. A receiver that has not
+ *     seen them all must start from {@link Clock#EMPTY}, and {@linkplain Store#replace replace} its
+ *     own entries.
+ * @param incarnations how often each dropped realm was dropped
+ * @param after the key after which the page starts; null for the first page
+ * @param last the last key that was scanned; null for the last page
+ * @param writes in key order
  */
 public record Delta(
     Clock clock,
@@ -24,7 +24,6 @@ public record Delta(
     @Nullable Key last,
     List<Write> writes) {
 
-  /** Copies the collections. */
   public Delta {
     incarnations = Map.copyOf(incarnations);
     writes = List.copyOf(writes);

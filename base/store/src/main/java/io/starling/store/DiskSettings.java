@@ -4,10 +4,10 @@ import io.starling.settings.Key;
 import io.starling.settings.Schema;
 
 /**
- * What operators decide about the files of a store.
+ * The operator's settings for the store's files.
  *
- * @param checkpointSize bytes of log; bounds what opening has to read, and the disk: two
- *     checkpoints and twice this
+ * @param checkpointSize in bytes of log. It bounds the replay at startup, and the disk usage: two
+ *     checkpoints plus twice this size.
  */
 public record DiskSettings(
     @Key(
@@ -24,16 +24,15 @@ public record DiskSettings(
             doc = "Log growth after which the store writes a checkpoint.")
         long checkpointSize) {
 
-  /** The defaults. */
   public static final DiskSettings DEFAULT = Schema.defaults(DiskSettings.class);
 
-  /** What is done when something acknowledged is missing or has changed. */
+  /** What to do if acknowledged data is missing or corrupt. */
   public enum OnDamage {
     /** The store is not opened; the exception names file and offset. */
     REFUSE,
     /**
-     * The store opens with what was there before the damage; the rest is lost to it, and kept in
-     * files {@code *.damaged-N} beside.
+     * The store opens with the data before the damage. The rest is moved to files named {@code
+     * *.damaged-N}.
      */
     CUT_OFF
   }

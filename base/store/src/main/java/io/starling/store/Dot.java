@@ -1,9 +1,8 @@
 package io.starling.store;
 
 /**
- * The identity of a write. An actor numbers its writes without a gap.
+ * The identity of a write. An actor numbers its writes without gaps.
  *
- * @param actor who wrote
  * @param counter from 1
  */
 public record Dot(Actor actor, long counter) implements Comparable<Dot> {

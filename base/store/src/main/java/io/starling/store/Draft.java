@@ -16,15 +16,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries and what belongs to them, while they are changed: what a batch of transactions starts
- * from and makes, before anything of it is on the medium.
+ * A working copy of the entries and their metadata. A batch of transactions changes it before
+ * anything is written to disk.
  */
 final class Draft {
 
   /** A remote clock that is farther ahead than this does not move ours. */
   private static final long SKEW_MILLIS = 60_000;
 
-  /** How much longer a removal is remembered than what it has removed: clocks may be wrong. */
+  /** How long a tombstone outlives the expiry of the removed value, to allow for clock skew. */
   private static final long EXPIRED_MILLIS = 24 * 3_600_000L;
 
   private final StoreSettings settings;
@@ -58,7 +58,7 @@ final class Draft {
         .withDrops(drops);
   }
 
-  /** Carries out a transaction of this node. */
+  /** Executes a local transaction. */
   Commit transaction(List<Transaction.Step> steps, long newVersion, long now) {
     begin(newVersion, now);
     for (Transaction.Step step : steps) {
@@ -76,7 +76,7 @@ final class Draft {
     return new Commit(newVersion, changes, writes);
   }
 
-  /** Carries out what the log has. */
+  /** Replays writes from the log. */
   void replay(List<Write> all, long newVersion, long now) {
     begin(newVersion, now);
     for (Write write : all) {
@@ -88,7 +88,7 @@ final class Draft {
     }
   }
 
-  /** What a write of this node has not overwritten was forgotten before it. */
+  /** Discards the tombstones that a local write does not cover: they were gone when it was made. */
   private void forgetAsThen(Key key, Cell written) {
     Entry entry = index.get(key);
     if (entry != null) {
@@ -96,14 +96,14 @@ final class Draft {
     }
   }
 
-  /** Takes over writes of other nodes. */
+  /** Applies writes from other nodes. */
   Commit apply(List<Write> all, long newVersion, long now) {
     begin(newVersion, now);
     all.forEach(this::apply);
     return new Commit(newVersion, changes, writes);
   }
 
-  /** Takes over a part of what another node has. */
+  /** Merges a delta from another node. */
   Commit merge(Request.Merge merge, long newVersion, long now) {
     begin(newVersion, now);
     Delta delta = merge.delta();
@@ -123,11 +123,11 @@ final class Draft {
   }
 
   /**
-   * What another node has forgotten, this one did not get: its writes must win over such removals
-   * where they are still remembered.
+   * Records the writes whose tombstones another node has discarded. This node never received those
+   * tombstones, and its writes must win over them on nodes that still have them.
    */
   private void noteForgotten(Clock forgotten) {
-    Entry kept = index.get(Authors.STABLE); // The same when the log is replayed.
+    Entry kept = index.get(Authors.STABLE); // Has the same value during a replay.
     Clock stable = kept == null ? Clock.EMPTY : WireForm.known(kept.value());
     if (!stable.join(agreement.settled()).covers(forgotten)) {
       Clock joined = stable.join(forgotten);
@@ -137,8 +137,8 @@ final class Draft {
   }
 
   /**
-   * Writes anew what came from other nodes in parts, and is not among what was seen: its authors
-   * may be gone for good, and what it has overwritten is gone here.
+   * Rewrites, as local writes, the cells from deltas that the clock does not cover. Their authors
+   * may never return, and the values that they overwrote are gone here.
    */
   Commit adopt(long newVersion, long now) {
     begin(newVersion, now);
@@ -153,8 +153,8 @@ final class Draft {
   }
 
   /**
-   * Writes anew what another node has of an entry and this one has not, or has otherwise, though it
-   * has seen it.
+   * Repairs cells that the clock covers, but that are missing here or differ from another node's.
+   * The repaired entries are rewritten as local writes.
    */
   Commit heal(List<Write> theirs, boolean areRight, long newVersion, long now) {
     begin(newVersion, now);
@@ -195,8 +195,8 @@ final class Draft {
   }
 
   /**
-   * Writes an entry anew: first that it was removed, if it was, then what holds of each field. What
-   * does not goes, or it might hold then: of two writes of one moment the author decides.
+   * Rewrites an entry: first its tombstone, if any, then each field's winning value. The losing
+   * values are overwritten, or they could win afterwards, because the actor breaks ties in time.
    */
   private void adopt(Entry entry) {
     List<Cell> removals = new ArrayList<>();
@@ -217,9 +217,9 @@ final class Draft {
   }
 
   /**
-   * Writes anew what another node has not seen of this one's values, before this one takes over
-   * what that one has. That one may have forgotten removals that others remember, and these must
-   * not remove what was written without knowledge of them.
+   * Rewrites the values that another node has not seen, before this node takes over that node's
+   * entries. That node may have discarded tombstones that others still have, and those must not
+   * remove concurrent writes.
    */
   Commit renew(Clock theirs, Clock forgotten, long newVersion, long now) {
     begin(newVersion, now);
@@ -241,10 +241,10 @@ final class Draft {
   }
 
   /**
-   * Lets all nodes forget removals, step by step: see {@link Agreement}. There is nothing to do
-   * when no removal is left, or when some node does not know of the last step yet.
+   * Advances the {@link Agreement} on tombstones by one step. Does nothing if no tombstone is left,
+   * or if some node has not seen the last step.
    *
-   * @param all what all nodes have seen, and all that was written without knowledge of it
+   * @param all the writes that all nodes have seen, along with all writes concurrent to them
    */
   Commit settle(Clock all, long newVersion, long now) {
     begin(newVersion, now);
@@ -283,7 +283,7 @@ final class Draft {
     return own;
   }
 
-  /** Removes what the other node has seen, and has no more. */
+  /** Removes the cells that the other node has seen but no longer has. */
   private void removeWhatIsGone(Delta delta) {
     Set<Dot> there = new HashSet<>();
     delta.writes().forEach(write -> there.add(write.dot()));
@@ -347,9 +347,8 @@ final class Draft {
   }
 
   /**
-   * Returns what a write has to know of: what it overwrites, and removals that are forgotten here
-   * and may be remembered elsewhere. While this node has yet to get what others have, that may go
-   * for every entry.
+   * Returns a new write's context: the cells that it overwrites, and tombstones that are discarded
+   * here but may exist elsewhere. While this node is still catching up, any entry may have one.
    */
   private Context contextOver(List<Cell> overwritten) {
     Clock forgotten = forgetting.stable();
@@ -367,8 +366,8 @@ final class Draft {
   }
 
   /**
-   * Returns when a removal need not be remembered any longer, since all that it has removed would
-   * have expired: a late copy of that does no harm then. 0 for never.
+   * Returns when a removal can be discarded, or 0 for never. By then all removed values have
+   * expired, so a late copy of one is harmless.
    */
   private static long forgottenAt(List<Cell> removed) {
     long latest = 0;
@@ -415,7 +414,7 @@ final class Draft {
     return incarnations.getOrDefault(realm, 0);
   }
 
-  /** Takes the next write of an actor, and no other: one before it may be missing. */
+  /** Applies a write only if it is its actor's next one, so that the clock has no gaps. */
   private void apply(Write write) {
     Dot dot = write.dot();
     if (dot.counter() == clock.head(dot.actor()) + 1) {
@@ -436,7 +435,7 @@ final class Draft {
     }
   }
 
-  /** Removes what older incarnations of a realm have. */
+  /** Raises a realm's incarnation, and removes the entries of the older ones. */
   private void raise(String realm, int incarnation) {
     if (incarnation <= incarnation(realm)) {
       return;
@@ -457,10 +456,9 @@ final class Draft {
   }
 
   /**
-   * Adds a cell to its entry, whatever the order in which cells arrive: one that another has
-   * overwritten goes. A removal of the whole entry overwrites all fields; it stays itself, until a
-   * later one overwrites it or it is forgotten, so that what it has removed does not come back
-   * late.
+   * Adds a cell to its entry, and discards overwritten cells. The result does not depend on the
+   * order of arrival. A tombstone overwrites all fields. It stays until a later tombstone
+   * overwrites it or it is discarded, so that a late write cannot resurrect the entry.
    */
   private void merge(Key key, Cell cell) {
     @Nullable Entry before = index.get(key);
@@ -468,14 +466,14 @@ final class Draft {
     boolean isObsolete = false;
     for (Cell other : before == null ? new Cell[0] : before.cellArray()) {
       if (other.equals(cell)) {
-        return; // A part of another node's entries had it before its turn came.
+        return; // It has already arrived in a delta.
       }
       if (!overwrites(key, cell, other)) {
         cells.add(other);
       }
       isObsolete |= overwrites(key, other, cell);
     }
-    // Nobody else has to learn of a removal that stays on this node.
+    // A local entry needs no tombstone, because no other node has it.
     boolean isOurs = cell.isTombstone() && !authors.isShared().test(key);
     if (!isObsolete && !isOurs && !agreement.isGone(cell)) {
       cells.add(cell);
@@ -488,7 +486,7 @@ final class Draft {
     }
   }
 
-  /** Lets go the removals that no node needs to remember any longer. */
+  /** Discards the tombstones that no node needs any longer. */
   private void letGo() {
     Iterator<Entry> entries = index.iterator();
     while (entries.hasNext()) {
@@ -502,7 +500,7 @@ final class Draft {
 
   private boolean overwrites(Key key, Cell one, Cell other) {
     if (one.isTombstone() && !other.isTombstone()) {
-      // Who has written an entry anew has known of its removal.
+      // A write that recreates an entry has the tombstone in its context.
       return one.context().covers(other.dot())
           || (settings.conflicts().removalWins(key)
               && !agreement.isSettled(one)
@@ -531,7 +529,7 @@ final class Draft {
     }
   }
 
-  /** Lets go what has expired, and removals that need not be remembered any longer. */
+  /** Discards expired cells, and removals that are no longer needed. */
   Commit forget(long lastVersion, long now) {
     begin(lastVersion, now);
     for (Key key : forgetting.due(now)) {
@@ -544,7 +542,7 @@ final class Draft {
     return new Commit(lastVersion, changes, writes);
   }
 
-  /** Forgets some cells of an entry, which is no new version of it. */
+  /** Discards some cells of an entry without changing its version. */
   private void replace(Entry before, List<Cell> kept) {
     long current = version;
     version = before.version();

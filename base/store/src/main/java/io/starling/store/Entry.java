@@ -16,7 +16,7 @@ public final class Entry {
   private final Key key;
   private final long version;
 
-  /** By field; of each field the one that holds first. */
+  /** Sorted by field; within a field, the winning cell is first. */
   private final Cell[] cells;
 
   private final boolean isLive;
@@ -52,7 +52,7 @@ public final class Entry {
     return hasValue && !(isRemoved && conflicts.removalWins(key));
   }
 
-  /** Returns whether somebody who knew of the removal has written the entry anew. */
+  /** Returns whether a write that has seen the tombstone has recreated the entry. */
   private static boolean isSuperseded(Cell tombstone, Cell[] cells) {
     for (Cell cell : cells) {
       if (!cell.isRemoval() && cell.context().covers(tombstone.dot())) {
@@ -62,14 +62,13 @@ public final class Entry {
     return false;
   }
 
-  /** Returns the name of the entry. */
   public Key key() {
     return key;
   }
 
   /**
-   * Returns the number of the transaction that changed the entry last, on this node. It grows with
-   * each change, and is what {@link Transaction#expect} compares.
+   * Returns the number of the last transaction that changed the entry on this node. It grows with
+   * each change, and {@link Transaction#expect} compares it.
    */
   public long version() {
     return version;
@@ -128,8 +127,8 @@ public final class Entry {
   }
 
   /**
-   * Returns all writes that are remembered of the entry: of each field those that no other has
-   * overwritten, first the one that holds; removals too, for a while.
+   * Returns each field's writes that were not overwritten, the winner first. Removals are included
+   * until they are discarded.
    */
   public List<Cell> cells() {
     return List.of(cells);
@@ -139,7 +138,7 @@ public final class Entry {
     return cells;
   }
 
-  /** Returns whether the entry is there; else it is remembered that it was removed. */
+  /** Returns false if the entry is only kept to record its removal. */
   boolean isLive() {
     return isLive;
   }

@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Numbers that are the same for the same content, in all processes. */
+/** Content hashes that are stable across processes. */
 final class Fingerprint {
 
   private static final VarHandle LONGS =
@@ -19,7 +19,7 @@ final class Fingerprint {
     return mixed ^ (mixed >>> 31);
   }
 
-  /** Returns the number of what a write says. */
+  /** Hashes a write's key, identity, time and value. */
   static long of(Key key, Cell cell) {
     long hash = mix(key.realm().hashCode() + 31L * key.type().hashCode());
     hash = mix(hash ^ key.id().hashCode());

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/** Knows when cells expire, and when removals need not be remembered any longer. */
+/** Tracks when cells expire, and when removals can be discarded. */
 final class Forgetting {
 
   private record Due(long millis, Key key) {}
@@ -14,10 +14,10 @@ final class Forgetting {
       new PriorityQueue<>(Comparator.comparingLong(Due::millis));
   private final long removalsKeptMillis;
 
-  /** Whether there is no other node that has to learn of removals. */
+  /** True on a single node, where removals need not be replicated. */
   private final boolean isAlone;
 
-  /** What was seen, and may have been forgotten: all of it while there was no other node. */
+  /** Writes whose tombstones may be discarded, including all from the time as a single node. */
   private volatile Clock stable = Clock.EMPTY;
 
   Forgetting(StoreSettings settings) {
@@ -55,7 +55,7 @@ final class Forgetting {
     }
   }
 
-  /** Returns the keys that have something to forget; perhaps others too, and some twice. */
+  /** Dequeues the keys with cells to discard. May include duplicates and other keys. */
   List<Key> due(long now) {
     List<Key> keys = new ArrayList<>();
     for (Due due = queue.peek(); due != null && due.millis <= now; due = queue.peek()) {
@@ -65,13 +65,13 @@ final class Forgetting {
     return keys;
   }
 
-  /** Returns what is to be remembered of an entry. */
+  /** Returns the cells of an entry that must be kept. */
   List<Cell> kept(Entry entry, long now) {
     List<Cell> kept = new ArrayList<>();
     String field = null;
     boolean isForgotten = false;
     for (Cell cell : entry.cellArray()) {
-      if (!cell.field().equals(field)) { // Of each field, first comes the cell that holds.
+      if (!cell.field().equals(field)) { // A field's winning cell is first.
         field = cell.field();
         isForgotten = cell.isRemoval() && !cell.isTombstone() && isDue(cell, now);
       }
@@ -86,7 +86,7 @@ final class Forgetting {
     if (cell.isRemoval() && isAlone) {
       return Hlc.millis(cell.hlc()) + removalsKeptMillis <= now;
     }
-    // Other nodes may not know of a removal yet; it expires when that does not matter any more.
+    // Other nodes may not have seen a removal yet, so it expires only once that is harmless.
     return cell.expires() > 0 && cell.expires() <= now;
   }
 }

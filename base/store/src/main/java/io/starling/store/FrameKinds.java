@@ -8,16 +8,16 @@ final class FrameKinds {
   static final int FACTS = 2;
   static final int ENTRIES = 3;
 
-  /** Parts of a transaction, which counts when the last of them is there. */
+  /** Parts of a large transaction, which takes effect only with its last part. */
   static final int FIRST_PART = 4;
 
   static final int NEXT_PART = 5;
   static final int LAST_PART = 6;
 
-  /** What another node had. */
+  /** A delta from another node. */
   static final int MERGE = 7;
 
-  /** The same, and what is not among it is gone. */
+  /** A delta that also removes the entries that the other node no longer has. */
   static final int REPLACEMENT = 8;
 
   private FrameKinds() {}

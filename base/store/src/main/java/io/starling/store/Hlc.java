@@ -1,8 +1,8 @@
 package io.starling.store;
 
 /**
- * Hybrid logical time: milliseconds since 1970 in the upper 48 bits, a count in the lower 16. It
- * never falls at one node, and is higher than that of anything the node had seen.
+ * Hybrid logical time: epoch milliseconds in the upper 48 bits, a counter in the lower 16. On one
+ * node it never decreases, and it is higher than any time that the node has seen.
  */
 public final class Hlc {
 
@@ -13,7 +13,7 @@ public final class Hlc {
 
   private Hlc() {}
 
-  /** Returns the first time of a millisecond. */
+  /** Returns the lowest hybrid time of a millisecond. */
   public static long of(long millis) {
     return millis << COUNT_BITS;
   }

@@ -9,9 +9,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries by key, in order: a B+ tree that is immutable and shares structure, so that a reader, and
- * the thread that writes a checkpoint, keep what they began with. A change copies one path, about 1
- * KB for a million entries.
+ * An immutable B+ tree of entries, sorted by key. Versions share structure, so readers and the
+ * checkpoint thread keep a stable snapshot. A change copies one path, about 1 KB for a million
+ * entries.
  */
 final class Index implements Iterable<Entry> {
 
@@ -22,14 +22,14 @@ final class Index implements Iterable<Entry> {
 
   private abstract static sealed class Node permits Leaf, Branch {
 
-    /** The sum of what is below, as far as it is known; 0 is worked out again. */
+    /** The cached sum of this subtree; 0 means that it must be computed. */
     private volatile long sum;
 
     abstract int width();
 
     abstract Key first();
 
-    /** Returns the key at which a part begins. */
+    /** Returns the first key of a child, or the key of a leaf's entry. */
     abstract Key first(int part);
 
     abstract long add(ToLongFunction<Entry> each);
@@ -131,7 +131,7 @@ final class Index implements Iterable<Entry> {
       return firsts;
     }
 
-    /** Returns a branch with some children replaced by others; it looks at no more than those. */
+    /** Returns a copy with some children replaced. It does not access the other children. */
     Branch with(int from, int count, Node... by) {
       return new Branch(
           replace(firsts, from, count, firsts(by)), replace(children, from, count, by));
@@ -151,7 +151,7 @@ final class Index implements Iterable<Entry> {
           Arrays.copyOfRange(firsts, from, to), Arrays.copyOfRange(children, from, to));
     }
 
-    /** Returns the place of the child that a key belongs to. */
+    /** Returns the index of the child that a key belongs to. */
     int childOf(Key key) {
       int found = Arrays.binarySearch(firsts, key);
       return found >= 0 ? found : Math.max(0, -found - 2);
@@ -181,7 +181,7 @@ final class Index implements Iterable<Entry> {
     return place < 0 ? null : entries[place];
   }
 
-  /** Returns the place of a key; when it is not there, -1 minus the place where it belongs. */
+  /** Returns the index of a key or, if it is absent, -1 minus its insertion point. */
   private static int find(Entry[] entries, Key key) {
     int low = 0;
     int high = entries.length - 1;
@@ -201,8 +201,8 @@ final class Index implements Iterable<Entry> {
   }
 
   /**
-   * Returns the sum of what a function makes of each entry of a span. Sums of whole nodes are kept,
-   * so it has to be the same function each time.
+   * Sums a function over the entries of a span. Subtree sums are cached, so every call must pass
+   * the same function.
    */
   long sum(Span span, ToLongFunction<Entry> each) {
     Key end = span.end();
@@ -222,7 +222,7 @@ final class Index implements Iterable<Entry> {
     return sum + leaf.addBefore(place >= 0 ? place : -place - 1, each);
   }
 
-  /** Returns keys that part a span where the tree does; none when nothing in it can be parted. */
+  /** Returns keys that split a span along the tree's nodes; empty if it cannot be split. */
   List<Key> borders(Span span) {
     Node node = root;
     while (true) {
@@ -240,12 +240,12 @@ final class Index implements Iterable<Entry> {
     }
   }
 
-  /** Returns an index with an entry in place of the one of the same key, if there is one. */
+  /** Returns an index with the entry added, replacing any with the same key. */
   Index with(Entry entry) {
     return with(entry, get(entry.key()) == null);
   }
 
-  /** Returns the same for who knows whether there is no entry of the same key. */
+  /** Saves a lookup if the caller knows whether the key is new. */
   Index with(Entry entry, boolean isNew) {
     Node[] nodes = with(root, entry);
     return new Index(nodes.length == 1 ? nodes[0] : Branch.of(nodes), isNew ? size + 1 : size);
@@ -285,7 +285,7 @@ final class Index implements Iterable<Entry> {
     return new Index(changed, size - 1);
   }
 
-  /** Returns the node without an entry that is in it; it may be empty then. */
+  /** Removes a key that the node contains. The result may be empty. */
   private static Node without(Node node, Key key) {
     switch (node) {
       case Leaf leaf -> {
@@ -305,7 +305,7 @@ final class Index implements Iterable<Entry> {
     }
   }
 
-  /** Joins a child that became sparse with one beside it, and splits what is too wide then. */
+  /** Joins a sparse child with a sibling, and splits the result if it is too wide. */
   private static Branch joined(Branch branch, int place, Node child) {
     int left = place == 0 ? 0 : place - 1;
     Node first = place == 0 ? child : branch.children[left];
@@ -342,12 +342,12 @@ final class Index implements Iterable<Entry> {
     return from(new Key("", "", ""));
   }
 
-  /** Returns the entries from a key on, in order. */
+  /** Iterates in order, starting at a key. */
   Iterator<Entry> from(Key key) {
     return new Walk(root, key);
   }
 
-  /** Goes through the leaves; it keeps the path, since nodes do not know what is beside them. */
+  /** Iterates over the leaves. It keeps the path, because nodes have no sibling links. */
   private static final class Walk implements Iterator<Entry> {
 
     private final List<Branch> path = new ArrayList<>();
@@ -409,7 +409,7 @@ final class Index implements Iterable<Entry> {
     }
   }
 
-  /** Makes an index of entries that come in order. */
+  /** Builds an index from sorted entries. */
   static final class Builder {
 
     private final List<Node> leaves = new ArrayList<>();

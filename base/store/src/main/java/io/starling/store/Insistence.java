@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Carries out changes that nobody else would ask for again, such as the end of a login: as long as
- * the disk has no room for them, they are tried again.
+ * Retries a change while the disk is full. It is for changes that no client would repeat, such as
+ * ending a login.
  */
 public final class Insistence {
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -13,10 +13,10 @@ public final class Insistence {
   private Insistence() {}
 
   /**
-   * Runs a change until it is kept, on a thread that may wait.
+   * Runs a change until it is stored. Blocks the calling thread.
    *
-   * @param notYet is told each time that there was no room
-   * @throws RuntimeException what the change throws otherwise
+   * @param notYet called after each attempt that finds the disk full
+   * @throws RuntimeException any other exception from the change
    */
   public static void run(Runnable change, Consumer<StoreException> notYet) {
     run(change, notYet, PAUSE);

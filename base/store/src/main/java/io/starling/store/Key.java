@@ -1,18 +1,17 @@
 package io.starling.store;
 
 /**
- * The name of an entry. Keys are ordered by realm, type and id, each as {@link String#compareTo}
- * does.
+ * The name of an entry. Keys are ordered by realm, type and id, each by {@link String#compareTo}.
  *
- * @param realm what the entry is dropped with; the empty string for what belongs to no realm
- * @param type what kind of object it is, such as {@code user}
- * @param id which of its kind
+ * @param realm the realm whose drop removes the entry; empty if it belongs to no realm
+ * @param type the kind of object, such as {@code user}
+ * @param id unique within the realm and type
  */
 public record Key(String realm, String type, String id) implements Comparable<Key> {
 
   @Override
   public int compareTo(Key other) {
-    // Realms and types are mostly the same objects, which equals sees at once.
+    // Realms and types are usually identical objects, for which equals is fast.
     if (!realm.equals(other.realm)) {
       return realm.compareTo(other.realm);
     }

@@ -35,7 +35,7 @@ final class Loading implements Replay {
   private @Nullable Authors authors;
   private @Nullable Draft draft;
 
-  /** Of a transaction whose last part has not come, and the number of the first. */
+  /** The writes of a transaction whose last part is not yet read, and its first record's number. */
   private List<Write> writes = new ArrayList<>();
 
   private long number;
@@ -88,7 +88,7 @@ final class Loading implements Replay {
     }
     switch (frame.kind()) {
       case TRANSACTION, FIRST_PART -> {
-        writes = new ArrayList<>(); // Drops what a power cut has left of another.
+        writes = new ArrayList<>(); // Drops a transaction that a power cut left incomplete.
         number = frame.number();
       }
       case NEXT_PART, LAST_PART -> {}

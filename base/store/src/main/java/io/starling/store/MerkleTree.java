@@ -5,11 +5,11 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The entries of a store that nodes share, as they were at one moment, to be compared with those of
- * another one: by their hash, then by the hashes of parts where that differs, down to single
- * entries. What expires is left out, since each node lets it go by its own clock.
+ * A snapshot of the shared entries, for comparison with another store: first by one hash, then by
+ * the hashes of the ranges that differ, down to single entries. Cells with an expiry are not
+ * hashed, because each node expires them by its own clock.
  *
- * <p>Threads: any. The hashes of what has not changed are kept.
+ * <p>Threads: any. Hashes of unchanged subtrees are cached.
  */
 public final class MerkleTree {
 
@@ -28,7 +28,7 @@ public final class MerkleTree {
     this.authors = authors;
   }
 
-  /** Returns a number that is the same for equal entries, in all processes. */
+  /** Returns the hash of a span's entries, which is stable across processes. */
   public long hash(Span span) {
     return view.index().sum(span, this::hash);
   }
@@ -58,7 +58,7 @@ public final class MerkleTree {
     return parts;
   }
 
-  /** Returns what is in a span, one without parts. */
+  /** Returns the writes in a span that has no parts. */
   public List<Write> writes(Span span) {
     List<Write> writes = new ArrayList<>();
     Iterator<Entry> entries = view.index().from(span.from());

@@ -5,25 +5,25 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Searches a store for what another has not seen. */
+/** Finds the writes that another store has not seen. */
 final class Missing {
 
-  /** So many entries are looked at for one part: the search is over within a few milliseconds. */
+  /** The maximum number of entries scanned per delta, which takes a few milliseconds. */
   private static final int ENTRIES = 50_000;
 
   private static final int WRITE_BYTES = 100;
 
-  /** Of what a write knows of, at most: it may know of each start of each node. */
+  /** The maximum size of a dot in a context, which can have one for each start of each node. */
   private static final int DOT_BYTES = 12;
 
   private Missing() {}
 
   /**
-   * Returns the part behind a key.
+   * Returns the delta that starts after a key.
    *
-   * @param authors know which entries others may have
-   * @param after null for the first part
-   * @param bytes about how much it may have; the last entry may be beyond
+   * @param authors decides which entries are shared
+   * @param after null for the first delta
+   * @param bytes the approximate size limit; the last entry may exceed it
    */
   static Delta find(
       View view,

@@ -3,13 +3,13 @@ package io.starling.store;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What the writing thread is asked to do. */
+/** A unit of work for the writer thread. */
 sealed interface Request {
 
-  /** Completes with the number of the transaction when it is on the medium. */
+  /** Completes with the transaction's number once it is on disk. */
   CompletableFuture<Long> done();
 
-  /** Returns about how much of the log it will take. */
+  /** Returns its estimated size in the log. */
   long bytes();
 
   /** A transaction of this node. */
@@ -19,7 +19,7 @@ sealed interface Request {
   /** Writes of other nodes. */
   record Apply(List<Write> writes, long bytes, CompletableFuture<Long> done) implements Request {}
 
-  /** To write anew what came in parts whose rest has never come. */
+  /** Rewrites the cells from an incomplete series of deltas as local writes. */
   record Adopt(CompletableFuture<Long> done) implements Request {
 
     @Override
@@ -29,10 +29,10 @@ sealed interface Request {
   }
 
   /**
-   * To write anew what another node has not seen.
+   * Rewrites the values that another node has not seen.
    *
-   * @param theirs what it has seen
-   * @param forgotten what it may have forgotten
+   * @param theirs that node's clock
+   * @param forgotten the writes whose tombstones it may have discarded
    */
   record Renew(Clock theirs, Clock forgotten, CompletableFuture<Long> done) implements Request {
 
@@ -43,9 +43,9 @@ sealed interface Request {
   }
 
   /**
-   * To forget removals that no node needs to remember.
+   * Discards tombstones that no node needs.
    *
-   * @param all what all nodes have seen
+   * @param all the writes that all nodes have seen
    */
   record Settle(Clock all, CompletableFuture<Long> done) implements Request {
 
@@ -56,24 +56,24 @@ sealed interface Request {
   }
 
   /**
-   * What another node has of entries of which this one has seen as much.
+   * Repairs entries from the copy of a node that has seen the same writes.
    *
-   * @param areRight whether a write counts as it is there, where it is otherwise here
+   * @param areRight true if that node's version wins when two copies of a write differ
    */
   record Heal(List<Write> writes, boolean areRight, long bytes, CompletableFuture<Long> done)
       implements Request {}
 
   /**
-   * What another node has.
+   * Merges a delta from another node.
    *
-   * @param replaces whether entries go that the other node has no more
-   * @param complete what was seen once this is carried out
+   * @param replaces whether to remove the entries that the other node no longer has
+   * @param complete the writes that count as seen after the merge
    */
   record Merge(
       Delta delta, boolean replaces, Clock complete, long bytes, CompletableFuture<Long> done)
       implements Request {
 
-    /** Makes one that was carried out before. */
+    /** Creates a request for a merge that is replayed from the log. */
     static Merge replayed(Delta delta, boolean replaces, Clock complete) {
       return new Merge(delta, replaces, complete, 0, new CompletableFuture<>());
     }

@@ -30,17 +30,17 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>Reading looks at an immutable {@link View} and takes no lock. One thread writes: it takes all
- * transactions that wait, writes them, waits for the disk once, shows them to readers, tells the
- * listeners and completes the futures, in this order. Another thread writes checkpoints meanwhile.
+ * <p>Reads use an immutable {@link View} and take no lock. One writer thread takes all queued
+ * transactions, writes them, syncs once, publishes the view, notifies the listeners and completes
+ * the futures, in this order. Another thread writes checkpoints concurrently.
  *
- * <p>When the disk fails to confirm a write, the store takes no more changes until it is opened
- * again ({@link StoreException.Failed}); it can still be read.
+ * <p>After a failed sync, the store refuses changes until it is reopened ({@link
+ * StoreException.Failed}); it can still be read.
  *
- * <p>What other nodes have written is in force also when the disk does not take it, and is written
- * as soon as there is room. {@link #kept} tells what would be there after a restart.
+ * <p>Writes from other nodes take effect even if the disk refuses them, and are saved as soon as
+ * there is space. {@link #kept} returns the writes that would survive a restart.
  *
- * <p>Threads: any. Who opens it closes it.
+ * <p>Threads: any. The caller must close it.
  */
 public final class Store implements AutoCloseable {
 
@@ -57,7 +57,7 @@ public final class Store implements AutoCloseable {
   private final AtomicLong pendingBytes = new AtomicLong();
   private final Thread writer;
 
-  /** Who wait for the checkpoint that is being written. Belongs to the writing thread. */
+  /** Futures that wait for the running checkpoint. Confined to the writer thread. */
   private List<CompletableFuture<Void>> awaitingCheckpoint = new ArrayList<>();
 
   private volatile boolean isClosed;
@@ -71,17 +71,17 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Opens the store of a directory; makes it, if it is not there.
+   * Opens the store in a directory, and creates it if needed.
    *
-   * @throws io.starling.store.disk.InUseException when somebody else has it open
-   * @throws io.starling.store.disk.DamagedException when something acknowledged is missing or has
-   *     changed, see {@link DiskSettings.OnDamage}
+   * @throws io.starling.store.disk.InUseException if it is already open
+   * @throws io.starling.store.disk.DamagedException if acknowledged data is missing or corrupt, see
+   *     {@link DiskSettings.OnDamage}
    */
   public static Store open(Path directory, StoreSettings settings) throws IOException {
     return open(FileDisk.open(directory), settings);
   }
 
-  /** Opens the store of a disk, which it closes when it is closed, or cannot be opened. */
+  /** Opens the store on a disk. The store closes the disk, even if opening fails. */
   public static Store open(Disk disk, StoreSettings settings) throws IOException {
     try {
       Core core = Core.open(disk, settings, UUID.randomUUID(), settings.time().millis());
@@ -106,7 +106,7 @@ public final class Store implements AutoCloseable {
     }
   }
 
-  /** Returns all entries as they are now. */
+  /** Returns a snapshot of all entries. */
   public View view() {
     return core.view();
   }
@@ -117,15 +117,14 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Carries out a transaction.
+   * Executes a transaction.
    *
-   * <p>What is chained to the future runs on the thread that writes, unless it is chained with an
-   * {@code Async} method: it must not wait for anything, least of all for another transaction.
+   * <p>Callbacks on the future run on the writer thread, unless they are added with an {@code
+   * Async} method. They must not block, least of all on another transaction.
    *
-   * @return completes with the number of the transaction when it is on the medium and visible; with
-   *     that of the last one when there was nothing to change; exceptionally with a {@link
-   *     StoreException}
-   * @throws IllegalArgumentException when a value is larger than the settings allow
+   * @return completes with the transaction's number once it is on disk and visible, or with the
+   *     last number if nothing changed. It fails with a {@link StoreException}.
+   * @throws IllegalArgumentException if a value is larger than the settings allow
    */
   public CompletableFuture<Long> commit(Transaction transaction) {
     if (transaction.largest() > settings.valueBytesMax()) {
@@ -141,11 +140,11 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Takes over writes of other nodes, together or not at all. Those that were seen before, that
-   * were overwritten, or whose realm was dropped meanwhile change nothing. Of each actor only the
-   * next writes are taken: behind a gap {@link #merge} goes on.
+   * Applies writes from other nodes atomically. A write changes nothing if it was already seen or
+   * overwritten, or its realm was dropped. Only each actor's next writes are accepted; use {@link
+   * #merge} after a gap.
    *
-   * @return as of {@link #commit}, but that they may still wait for room on the medium
+   * @return as for {@link #commit}, except that the writes may still be waiting for disk space
    */
   public CompletableFuture<Long> apply(List<Write> writes) {
     return enqueue(
@@ -163,91 +162,90 @@ public final class Store implements AutoCloseable {
     return bytes;
   }
 
-  /** Returns whether other nodes get a write of this one. */
+  /** Returns whether a write is replicated to other nodes. */
   public boolean isShared(Write write) {
     return !(write instanceof Write.OfCell cell) || core.isShared(cell.key());
   }
 
   /**
-   * Returns a part of the shared entries that another store has not, by an immutable view. Nothing
-   * is remembered between parts: the next may be asked of another store.
+   * Returns one page of the shared writes that another store lacks, from a snapshot. No state is
+   * kept between pages, so the next one can be requested from a different store.
    *
-   * @param seen what the other store has seen
-   * @param after the key behind which to begin; null for the first part
-   * @param bytes about how much the part may have; its last entry may be beyond
+   * @param seen the other store's clock
+   * @param after the key after which to start; null for the first page
+   * @param bytes the approximate size limit; the last entry may exceed it
    */
   public Delta missing(Clock seen, @Nullable Key after, int bytes) {
     return core.missing(seen, after, bytes);
   }
 
   /**
-   * Takes over a part of what another store has.
+   * Merges a delta from another store.
    *
-   * @param complete what this store has seen once it has the part: with the last one, what the
-   *     clocks of all parts have in common; {@link Clock#EMPTY} while more is to come
-   * @return as of {@link #commit}
+   * @param complete the writes that count as seen afterwards: for the last delta, the intersection
+   *     of all deltas' clocks; before that, {@link Clock#EMPTY}
+   * @return as for {@link #commit}
    */
   public CompletableFuture<Long> merge(Delta delta, Clock complete) {
     return merge(delta, false, complete);
   }
 
   /**
-   * Takes over a part of all that another store has. What that one has seen, and has no more, goes
-   * here as well, though nobody may remember that it was removed.
+   * Merges one page of another store's full contents. Writes that the other store has seen but no
+   * longer has are removed here too, even if no tombstone is left.
    *
-   * @param delta of a store that was asked for what {@link Clock#EMPTY} is missing
-   * @param complete as of {@link #merge}
-   * @return as of {@link #commit}
+   * @param delta from a request for the writes that {@link Clock#EMPTY} lacks
+   * @param complete as for {@link #merge}
+   * @return as for {@link #commit}
    */
   public CompletableFuture<Long> replace(Delta delta, Clock complete) {
     return merge(delta, true, complete);
   }
 
   /**
-   * Makes parts of another store, whose rest will not come, writes of this one.
+   * Rewrites the cells from a series of deltas that will never be completed as local writes.
    *
-   * @return as of {@link #commit}
+   * @return as for {@link #commit}
    */
   public CompletableFuture<Long> adopt() {
     return enqueue(new Request.Adopt(new CompletableFuture<>()));
   }
 
   /**
-   * Writes anew what another store has not seen, before this one {@linkplain #replace takes over}
-   * what that one has: others may remember removals that it has forgotten.
+   * Rewrites the values that another store has not seen, before this one {@linkplain #replace takes
+   * over} that store's entries. Other nodes may still have tombstones that it has discarded.
    *
-   * @param theirs what the other store has seen
-   * @param forgotten as {@link Delta#forgotten} says it
-   * @return as of {@link #commit}
+   * @param theirs the other store's clock
+   * @param forgotten see {@link Delta#forgotten}
+   * @return as for {@link #commit}
    */
   public CompletableFuture<Long> renew(Clock theirs, Clock forgotten) {
     return enqueue(new Request.Renew(theirs, forgotten, new CompletableFuture<>()));
   }
 
   /**
-   * Lets all stores forget removals, when it was called often enough with what they have seen
-   * meanwhile. {@link View#settled} tells how far they are.
+   * Advances the agreement to discard tombstones, which takes several calls with current clocks.
+   * {@link View#settled} shows the progress.
    *
-   * @param all what all of them have seen, and with it all that was written by those who had not
-   *     seen it
-   * @return as of {@link #commit}
+   * @param all the writes that all stores have seen, along with all writes concurrent to them
+   * @return as for {@link #commit}
    */
   public CompletableFuture<Long> settle(Clock all) {
     return enqueue(new Request.Settle(all, new CompletableFuture<>()));
   }
 
-  /** Returns what nodes share, as it is now, to be compared with the same of another node. */
+  /** Returns a snapshot of the shared entries, for comparison with another node's. */
   public MerkleTree contents() {
     return core.contents();
   }
 
   /**
-   * Mends entries that are not as on another node, though this store has seen the same writes:
-   * takes what is missing here, and keeps what is missing there.
+   * Repairs entries that differ from another node's although both have seen the same writes. It
+   * adds the cells that are missing here, and keeps the cells that are missing there.
    *
-   * @param theirs what the other node has of them: see {@link MerkleTree#writes}
-   * @param areRight whether a write counts as it is there, where it is otherwise here
-   * @return as of {@link #commit}
+   * @param theirs the other node's cells of these entries: see {@link MerkleTree#writes}
+   * @param areRight true if the other node's version wins when two copies of a write differ
+   * @return as for {@link #commit}
    */
   public CompletableFuture<Long> heal(List<Write> theirs, boolean areRight) {
     List<Write> writes = List.copyOf(theirs);
@@ -269,29 +267,29 @@ public final class Store implements AutoCloseable {
     }
     requests.add(request);
     if (isClosed && requests.remove(request)) {
-      // The writing thread may have ended before it could see it.
+      // The writer thread may have exited without seeing the request.
       request.done().completeExceptionally(new StoreException.Closed());
     }
     return request.done();
   }
 
   /**
-   * Tells a listener of all changes behind the view that is returned: to load that view, and then
-   * follow the listener, misses nothing.
+   * Adds a listener, which receives all changes after the returned view. Loading that view and then
+   * following the listener misses nothing.
    */
   public View listen(Listener listener) {
     return core.listen(listener);
   }
 
-  /** Tells a listener of nothing more, but for what it is being told just now. */
+  /** Removes a listener. A notification that is in progress may still reach it. */
   public void unlisten(Listener listener) {
     core.unlisten(listener);
   }
 
   /**
-   * Writes a checkpoint now, for example before a backup; otherwise they are written by themselves.
+   * Writes a checkpoint now, for example before a backup. The store also writes them automatically.
    *
-   * @return completes when it is on the medium; exceptionally when it cannot be written
+   * @return completes once it is on disk; fails if it cannot be written
    */
   public CompletableFuture<Void> checkpoint() {
     CompletableFuture<Void> done = new CompletableFuture<>();
@@ -312,19 +310,19 @@ public final class Store implements AutoCloseable {
           }
         });
     if (isClosed) {
-      // The writing thread may have ended before it could see it.
+      // The writer thread may have exited without seeing the task.
       done.completeExceptionally(new StoreException.Closed());
     }
     return done;
   }
 
-  /** Posts something to the writing thread, which must not fail. */
+  /** Posts a task to the writer thread. The task must not throw. */
   private void post(Runnable task) {
     tasks.add(task);
     requests.add(new Request.Apply(List.of(), 0, new CompletableFuture<>())); // Wakes it.
   }
 
-  /** Returns who numbers the writes of this store, of entries that nodes share. */
+  /** Returns the actor of this store's writes to shared entries. */
   public Actor self() {
     return core.self();
   }
@@ -334,17 +332,16 @@ public final class Store implements AutoCloseable {
     return core.epoch();
   }
 
-  /** Returns a count. */
   public long count(StoreCounter counter) {
     return core.count(counter);
   }
 
-  /** Returns how many bytes of transactions wait to be taken by the writing thread. */
+  /** Returns the size of the transactions that are queued for the writer thread. */
   public long pendingBytes() {
     return pendingBytes.get();
   }
 
-  /** Returns how many entries there are, with those that are remembered as removed. */
+  /** Returns the number of entries, including tombstones. */
   public int entries() {
     return core.view().index().size();
   }
@@ -354,22 +351,22 @@ public final class Store implements AutoCloseable {
     return core.cuts();
   }
 
-  /** Returns which writes are on the medium of those that nodes share. */
+  /** Returns the clock of the shared writes that are on disk. */
   public Clock kept() {
     return core.kept();
   }
 
-  /** Returns why the disk takes nothing now, most likely since it is full; null while it does. */
+  /** Returns why the disk refuses writes, usually because it is full; null if it accepts them. */
   public @Nullable StoreException shortage() {
     return core.shortage();
   }
 
-  /** Returns how many changes of other nodes are in force, and not on the medium yet. */
+  /** Returns the number of remote changes that are applied but not yet on disk. */
   public long unwritten() {
     return core.unwritten();
   }
 
-  /** Returns why the store takes no changes any more; null while it does. */
+  /** Returns why the store has failed; null if it has not. */
   public @Nullable StoreException failure() {
     return core.failure();
   }
@@ -393,9 +390,9 @@ public final class Store implements AutoCloseable {
       try {
         await(batch);
       } catch (InterruptedException notOurs) {
-        continue; // Nobody has the thread but the store, which does not interrupt it.
+        continue; // Only the store has this thread, and it never interrupts it.
       }
-      // Before the futures complete: who waits for them finds nothing pending.
+      // Before the futures complete, so that their waiters see nothing pending.
       pendingBytes.addAndGet(-batch.stream().mapToLong(Request::bytes).sum());
       try {
         turn(batch);
@@ -407,7 +404,7 @@ public final class Store implements AutoCloseable {
     }
   }
 
-  /** Waits for requests, and takes all there are up to the size of a batch. */
+  /** Waits for a request, then drains the queue up to the batch size. */
   private void await(List<Request> batch) throws InterruptedException {
     Request first =
         core.isResting() ? requests.take() : requests.poll(REST_MILLIS, TimeUnit.MILLISECONDS);
@@ -481,10 +478,9 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Writes what waits, and gives the directory free. Transactions that come later are refused.
+   * Writes the queued transactions, and unlocks the directory. Later transactions are refused.
    *
-   * @throws IOException when a file cannot be closed; all that was acknowledged is on the medium
-   *     also then
+   * @throws IOException if a file cannot be closed; all acknowledged data is still on disk
    */
   @Override
   public void close() throws IOException {
@@ -498,7 +494,7 @@ public final class Store implements AutoCloseable {
     if (thread != null) {
       join(thread);
     }
-    // What came too late for the writing thread.
+    // Handle the work that arrived after the writer thread exited.
     tasks.forEach(Runnable::run);
     requests.forEach(request -> request.done().completeExceptionally(new StoreException.Closed()));
     try (disk;

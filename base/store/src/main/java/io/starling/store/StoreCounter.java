@@ -1,14 +1,14 @@
 package io.starling.store;
 
-/** What a store counts since it was opened: see {@link Store#count}. */
+/** A store's counters, which start at 0 when it opens: see {@link Store#count}. */
 public enum StoreCounter {
-  /** Transactions that are on the medium. */
+  /** Transactions written to disk. */
   COMMITS,
-  /** Transactions that were refused since an entry had another version than expected. */
+  /** Transactions refused because an entry did not have the expected version. */
   CONFLICTS,
-  /** Transactions that were refused since too much waited, or since the disk did not take them. */
+  /** Transactions refused because the queue was full or the disk write failed. */
   REFUSALS,
-  /** Times that the store waited for the medium; less than commits, since they share. */
+  /** Disk syncs. Fewer than commits, because a batch shares one. */
   SYNCS,
   /** Bytes that were appended to the log. */
   LOG_BYTES,
@@ -18,14 +18,14 @@ public enum StoreCounter {
   CHECKPOINT_FAILURES,
   /** Entries that expired. */
   EXPIRED,
-  /** Entries that were not as on other nodes, though no change was missing, and are now. */
+  /** Entries repaired because they differed from other nodes although no write was missing. */
   HEALED,
-  /** Exceptions of listeners. */
+  /** Exceptions thrown by listeners. */
   LISTENER_FAILURES,
-  /** 1 when opening has cut off something unfinished, as a power cut or kill leaves it. */
+  /** 1 if opening truncated a torn write, as left by a power cut or a kill. */
   TORN_TAILS,
-  /** 1 when opening has cut off damage. */
+  /** 1 if opening truncated the log because of damage. */
   DAMAGE_CUT_OFF,
-  /** Checkpoints that opening could not read, and did without. */
+  /** Unreadable checkpoints that were skipped when opening. */
   SPOILED_CHECKPOINTS
 }

@@ -2,7 +2,7 @@ package io.starling.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** Why a transaction was not carried out: what its future completes with. */
+/** The exception with which a failed transaction's future completes. */
 public abstract sealed class StoreException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -11,7 +11,7 @@ public abstract sealed class StoreException extends RuntimeException {
     super(message, cause);
   }
 
-  /** An entry has not the version that the transaction expected. Nothing was changed. */
+  /** An entry does not have the expected version. Nothing was changed. */
   public static final class Conflict extends StoreException {
 
     private static final long serialVersionUID = 1;
@@ -22,8 +22,8 @@ public abstract sealed class StoreException extends RuntimeException {
   }
 
   /**
-   * The disk did not take it; most likely it is full. Nothing was changed, and it may be tried
-   * again.
+   * The disk write failed, usually because the disk is full. Nothing was changed, and the
+   * transaction can be retried.
    */
   public static final class NotWritten extends StoreException {
 
@@ -35,9 +35,9 @@ public abstract sealed class StoreException extends RuntimeException {
   }
 
   /**
-   * The disk failed in a way that nobody knows what is on it. Whether the transaction is there will
-   * be known when the store is opened again; until then it takes no others. It can still be read:
-   * it shows what is certain.
+   * The disk failed, and its contents are unknown. Only reopening the store shows whether the
+   * transaction was stored. Until then, the store refuses transactions, and reads return the
+   * confirmed state.
    */
   public static final class Failed extends StoreException {
 
@@ -48,7 +48,7 @@ public abstract sealed class StoreException extends RuntimeException {
     }
   }
 
-  /** Too much waits to be written ({@link StoreSettings#pendingBytesMax}). Nothing was changed. */
+  /** The write queue is full ({@link StoreSettings#pendingBytesMax}). Nothing was changed. */
   public static final class Busy extends StoreException {
 
     private static final long serialVersionUID = 1;

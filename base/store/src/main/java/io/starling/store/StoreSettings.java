@@ -7,23 +7,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a store works.
+ * The settings of a store.
  *
- * @param segmentBytes the size of a log file at which the next is begun; at least 4 KiB
- * @param disk when a checkpoint is written, and what is done about damage
+ * @param segmentBytes the size at which the log starts a new file; at least 4 KiB
+ * @param disk the checkpoint size and the response to damage
  * @param checkpointInterval a checkpoint is written when the last is this old and something has
  *     changed
- * @param valueBytesMax the largest value
- * @param recordBytes about the size of a record of the log; a larger transaction, of keys, values
- *     and 100 bytes for each change, has several
- * @param pendingBytesMax how much may wait to be written before transactions are refused; a larger
- *     one is taken when no other waits
- * @param removalsKept how long at least it is remembered that an entry was removed
- * @param codec what stands between values in memory and on disk
- * @param conflicts decides between concurrent writes
- * @param time what the clock says
- * @param shared which entries the stores of other nodes have as well; null when there is no other
- *     node
+ * @param valueBytesMax the maximum size of a value
+ * @param recordBytes the approximate size of a log record. A larger transaction (keys, values and
+ *     100 bytes per change) is split into several.
+ * @param pendingBytesMax the queue size above which transactions are refused; a larger transaction
+ *     is accepted if the queue is empty
+ * @param removalsKept the minimum time for which a tombstone is kept
+ * @param codec encodes values for the disk
+ * @param conflicts resolves concurrent writes
+ * @param time the wall clock
+ * @param shared selects the replicated entries; null on a single node
  */
 public record StoreSettings(
     long segmentBytes,
@@ -59,7 +58,6 @@ public record StoreSettings(
     }
   }
 
-  /** Returns the settings that are good for most. */
   public static StoreSettings defaults() {
     return new StoreSettings(
         SEGMENT_BYTES,
@@ -75,7 +73,7 @@ public record StoreSettings(
         null);
   }
 
-  /** Returns these with other files. A segment is not larger than the log between checkpoints. */
+  /** Also limits the segment size to the checkpoint size. */
   public StoreSettings withDisk(DiskSettings newDisk) {
     return with(
         copy -> {
@@ -84,7 +82,6 @@ public record StoreSettings(
         });
   }
 
-  /** Returns these with other sizes of files. */
   public StoreSettings withSizes(long newSegmentBytes, long checkpointSize) {
     return with(
         copy -> {
@@ -93,7 +90,6 @@ public record StoreSettings(
         });
   }
 
-  /** Returns these with other limits. */
   public StoreSettings withLimits(int newValueBytesMax, long newPendingBytesMax) {
     return with(
         copy -> {
@@ -102,37 +98,31 @@ public record StoreSettings(
         });
   }
 
-  /** Returns these with another size of records. */
   public StoreSettings withRecordBytes(int bytes) {
     return with(copy -> copy.recordBytes = bytes);
   }
 
-  /** Returns these with another time for which removals are remembered. */
   public StoreSettings withRemovalsKept(Duration kept) {
     return with(copy -> copy.removalsKept = kept);
   }
 
-  /** Returns these with another way to deal with damage. */
   public StoreSettings withDamage(DiskSettings.OnDamage newDamage) {
     return with(copy -> copy.disk = new DiskSettings(newDamage, disk.checkpointSize()));
   }
 
-  /** Returns these with another codec. */
   public StoreSettings withCodec(ValueCodec newCodec) {
     return with(copy -> copy.codec = newCodec);
   }
 
-  /** Returns these with another way to decide between concurrent writes. */
   public StoreSettings withConflicts(Conflicts newConflicts) {
     return with(copy -> copy.conflicts = newConflicts);
   }
 
-  /** Returns these with another clock. */
   public StoreSettings withTime(InstantSource newTime) {
     return with(copy -> copy.time = newTime);
   }
 
-  /** Returns these for a store that has some entries in common with those of other nodes. */
+  /** Returns settings for a cluster node that replicates the matching entries. */
   public StoreSettings withShared(Predicate<Key> newShared) {
     return with(copy -> copy.shared = newShared);
   }
@@ -154,7 +144,7 @@ public record StoreSettings(
         copy.shared);
   }
 
-  /** What can be set otherwise. */
+  /** A mutable copy of the settings that have a {@code with} method. */
   private static final class Copy {
 
     long segmentBytes;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes that are made together or not at all, and what they take for granted.
+ * Changes that are applied atomically, and their preconditions.
  *
  * <pre>{@code
  * Entry old = store.get(key);
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Changes are made in the order in which they were added. Threads: one; it may be committed
- * again and again.
+ * repeatedly.
  */
 public final class Transaction {
 
@@ -32,7 +32,7 @@ public final class Transaction {
   record Expect(Key key, long version) implements Step {}
 
   /**
-   * To set a field, or to remove it when the value is null.
+   * Sets a field, or removes it if the value is null.
    *
    * @param firstWins see {@link #putFirstWins}
    */
@@ -53,20 +53,20 @@ public final class Transaction {
   private long bytes;
   private int largest;
 
-  /** Makes one that changes nothing, yet. */
+  /** Creates an empty transaction. */
   public Transaction() {}
 
   /**
-   * Makes the transaction depend on an entry: it is refused with {@link StoreException.Conflict}
-   * when the entry has another version. All expectations are looked at before the first change.
+   * Adds a precondition: the transaction fails with {@link StoreException.Conflict} if the entry
+   * has another version. All preconditions are checked before the first change.
    *
-   * @param version as of {@link Entry#version()}; 0 when the entry must not be there
+   * @param version see {@link Entry#version()}; 0 if the entry must not exist
    */
   public Transaction expect(Key key, long version) {
     return add(new Expect(key, version), key, 0);
   }
 
-  /** Sets the whole of an entry that has no named fields. The value is copied. */
+  /** Sets the value of an entry that has no named fields. The value is copied. */
   public Transaction put(Key key, byte[] value) {
     return put(key, Cell.WHOLE, value);
   }
@@ -77,8 +77,8 @@ public final class Transaction {
   }
 
   /**
-   * Sets the whole of an entry, which vanishes by itself later on: within a second or two, or when
-   * the store is opened, by the clock of the node.
+   * Sets an entry's value with an expiry, by this node's clock. The entry is removed within two
+   * seconds of that time, or when the store is next opened.
    */
   public Transaction put(Key key, byte[] value, Instant expires) {
     long millis = Math.max(1, expires.toEpochMilli());
@@ -105,8 +105,8 @@ public final class Transaction {
   }
 
   /**
-   * Removes all entries of a realm. That is one small write however many there are; the realm may
-   * be filled again at once.
+   * Removes all entries of a realm with one small write, however many there are. The realm can be
+   * filled again immediately.
    */
   public Transaction dropRealm(String realm) {
     return add(new Drop(realm), new Key(realm, "", ""), 0);
@@ -173,7 +173,7 @@ public final class Transaction {
     return steps;
   }
 
-  /** Returns about how much of the log it will take. */
+  /** Returns its estimated size in the log. */
   long bytes() {
     return bytes;
   }

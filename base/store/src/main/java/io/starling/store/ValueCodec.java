@@ -3,8 +3,9 @@ package io.starling.store;
 import java.io.IOException;
 
 /**
- * What stands between values in memory and values on disk: encryption, for example. It must be able
- * to decode all that it has ever encoded in a directory; a checkpoint encodes everything anew.
+ * Converts values between their form in memory and on disk, for example to encrypt them. It must be
+ * able to decode everything that it has ever encoded in a directory. A checkpoint re-encodes all
+ * values.
  *
  * <p>Threads: any, several at once.
  */
@@ -24,13 +25,13 @@ public interface ValueCodec {
         }
       };
 
-  /** Returns what is written for a value. */
+  /** Returns the stored form of a value. */
   byte[] encode(Key key, String field, byte[] value);
 
   /**
-   * Returns the value that something was written for.
+   * Returns the value for a stored form.
    *
-   * @throws IOException when it cannot be decoded; the store is not opened then
+   * @throws IOException if it cannot be decoded; the store then does not open
    */
   byte[] decode(Key key, String field, byte[] stored) throws IOException;
 }

@@ -9,9 +9,9 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All entries as they were at one moment, between two transactions. All of it is on the medium, but
- * for what other nodes have changed while that is full: {@link Store#kept}. Immutable: it can be
- * kept, and costs the memory of what changes meanwhile.
+ * An immutable snapshot of all entries, between two transactions. It is all on disk, except for
+ * remote changes that arrived while the disk was full: see {@link Store#kept}. Keeping a view
+ * retains the old versions of entries that change later.
  */
 public final class View {
 
@@ -29,9 +29,9 @@ public final class View {
   }
 
   /**
-   * Makes one whose agreement is known, since it takes longer to read than most transactions.
+   * Reuses a parsed agreement, because parsing takes longer than most transactions.
    *
-   * @param agreement null when it is not
+   * @param agreement null to parse it on demand
    */
   View(
       long version,
@@ -74,7 +74,7 @@ public final class View {
     return entries(realm, type, "");
   }
 
-  /** Returns the entries of a type whose id begins with something, in order. */
+  /** Returns the entries of a type whose id starts with a prefix, in order. */
   public Stream<Entry> entries(String realm, String type, String idPrefix) {
     return from(new Key(realm, type, idPrefix))
         .takeWhile(
@@ -84,9 +84,9 @@ public final class View {
                     && e.key().realm().equals(realm));
   }
 
-  /** Returns the entry of a key, if there is one, and all entries behind it, in order. */
+  /** Returns all entries from a key onwards, inclusive and in order. */
   public Stream<Entry> from(Key first) {
-    // What nodes agree on means nothing to others, such as those who restore a backup.
+    // The tombstone agreement is internal, and means nothing in a restored backup, for example.
     return all(index.from(first))
         .filter(entry -> entry.isLive() && !entry.key().equals(Agreement.KEY));
   }
@@ -104,8 +104,8 @@ public final class View {
   }
 
   /**
-   * Returns which writes were seen of entries that nodes share, and how often realms were dropped:
-   * the entries of a new incarnation can arrive before the drop itself.
+   * Returns the clock of the shared writes, joined with the realms' drop counts: the entries of a
+   * new incarnation can arrive before the drop itself.
    */
   public Clock sharedClock() {
     Clock known = sharedClock;
@@ -132,8 +132,8 @@ public final class View {
   }
 
   /**
-   * Returns what all nodes had seen when they agreed last on removals to forget. What comes from a
-   * node that has not seen all of it may have been removed.
+   * Returns the writes that all nodes had seen at their last agreement on tombstones. Entries from
+   * a node that has not seen all of these may have been removed.
    */
   public Clock settled() {
     return agreement().settled();
@@ -148,7 +148,7 @@ public final class View {
     return known;
   }
 
-  /** Returns which writes were seen, those of entries that stay on this node included. */
+  /** Returns the clock of all writes, including writes to local entries. */
   public Clock clock() {
     return clock;
   }

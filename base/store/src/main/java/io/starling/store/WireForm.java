@@ -9,37 +9,33 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The bytes in which nodes send each other what their stores hold: blocks as in the log, with all
- * values in clear, since each node encrypts its own disk with keys of its own.
+ * The encoding in which nodes exchange store data. It uses the log's blocks with unencrypted
+ * values, because each node encrypts its disk with its own keys.
  *
- * <p>What reads throws an {@link IOException} for all that is no such block. Threads: any.
+ * <p>The readers throw an {@link IOException} for malformed input. Threads: any.
  */
 public final class WireForm {
 
   private WireForm() {}
 
-  /** Writes a clock. */
   public static byte[] of(Clock clock) {
     BlockWriter out = new BlockWriter(ValueCodec.PLAIN);
     out.facts(0, clock, Map.of());
     return bytes(out);
   }
 
-  /** Writes what a transaction has written. */
   public static byte[] of(List<Write> writes) {
     BlockWriter out = new BlockWriter(ValueCodec.PLAIN);
     writes.forEach(out::write);
     return bytes(out);
   }
 
-  /** Writes a part of a store. */
   public static byte[] of(Delta delta) {
     BlockWriter out = new BlockWriter(ValueCodec.PLAIN);
     out.delta(delta, delta.writes());
     return bytes(out);
   }
 
-  /** Writes a key. */
   public static byte[] of(Key key) {
     BlockWriter out = new BlockWriter(ValueCodec.PLAIN);
     out.place(key);
@@ -53,7 +49,6 @@ public final class WireForm {
     return bytes;
   }
 
-  /** Reads a clock. */
   public static Clock clock(byte[] bytes) throws IOException {
     BlockReader in = reader();
     in.begin(ByteBuffer.wrap(bytes));
@@ -72,7 +67,6 @@ public final class WireForm {
     }
   }
 
-  /** Reads what a transaction has written. */
   public static List<Write> writes(byte[] bytes) throws IOException {
     BlockReader in = reader();
     List<Write> writes = writes(in, in.begin(ByteBuffer.wrap(bytes)));
@@ -80,7 +74,6 @@ public final class WireForm {
     return writes;
   }
 
-  /** Reads a part of a store. */
   public static Delta delta(byte[] bytes) throws IOException {
     BlockReader in = reader();
     int items = in.begin(ByteBuffer.wrap(bytes));
@@ -89,7 +82,6 @@ public final class WireForm {
     return delta;
   }
 
-  /** Reads a key. */
   public static Key key(byte[] bytes) throws IOException {
     BlockReader in = reader();
     in.begin(ByteBuffer.wrap(bytes));

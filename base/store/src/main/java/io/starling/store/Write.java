@@ -1,6 +1,6 @@
 package io.starling.store;
 
-/** One write, as it is carried to other nodes. Each has a dot of its own. */
+/** One write, in the form that is replicated. Each has a unique dot. */
 public sealed interface Write {
 
   /** Returns the identity of the write. */
@@ -9,10 +9,9 @@ public sealed interface Write {
   /** Returns when it was written: see {@link Hlc}. */
   long hlc();
 
-  /** Returns the realm that it is about. */
   String realm();
 
-  /** Returns how often the realm had been dropped before; a write for an older one is void. */
+  /** Returns how often the realm had been dropped. A write to an older incarnation is ignored. */
   int incarnation();
 
   /** A field of an entry was set or removed. */
@@ -37,7 +36,7 @@ public sealed interface Write {
   /**
    * A realm was dropped with all its entries.
    *
-   * @param incarnation the one that begins with it, from 1
+   * @param incarnation the realm's new incarnation, from 1
    */
   record OfDrop(String realm, int incarnation, Dot dot, long hlc) implements Write {}
 }

@@ -3,8 +3,7 @@ package io.starling.store.disk;
 import java.io.IOException;
 
 /**
- * Files are not as they were written: something acknowledged is missing or has changed. Not thrown
- * for what a power cut leaves unfinished.
+ * Acknowledged data is missing or corrupt. Not thrown for a write that a power cut left incomplete.
  */
 public final class DamagedException extends IOException {
 

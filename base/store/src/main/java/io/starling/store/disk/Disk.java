@@ -7,41 +7,40 @@ import java.util.List;
 /**
  * A flat directory of files that belongs to one store.
  *
- * <p>It promises what a POSIX file system does, and no more: what was written to a file is on the
- * medium after {@link DiskFile#sync()}; that a file has its name, has lost it or has another one is
- * on the medium after {@link #syncDirectory()}. Without them anything may be there after a power
- * cut: nothing, parts in any order, or all.
+ * <p>It gives only the POSIX guarantees. A file's content is durable after {@link DiskFile#sync()}.
+ * Creating, deleting or renaming a file is durable after {@link #syncDirectory()}. After a power
+ * cut, any subset of the unsynced changes may be present.
  *
  * <p>Threads: any; one file is used by one thread at a time.
  */
 public interface Disk extends Closeable {
 
   /**
-   * Makes an empty file.
+   * Creates an empty file.
    *
-   * @throws java.nio.file.FileAlreadyExistsException when there is one of that name
+   * @throws java.nio.file.FileAlreadyExistsException if it exists
    */
   DiskFile create(String name) throws IOException;
 
   /**
    * Opens a file for reading and writing.
    *
-   * @throws java.nio.file.NoSuchFileException when there is none of that name
+   * @throws java.nio.file.NoSuchFileException if it does not exist
    */
   DiskFile open(String name) throws IOException;
 
   /** Returns the names of all files, in no order. */
   List<String> list() throws IOException;
 
-  /** Gives a file another name; a file that had that name is gone. Both happen at once or not. */
+  /** Renames a file atomically, replacing any file with the new name. */
   void rename(String from, String to) throws IOException;
 
   /** Removes a file, if it is there. */
   void delete(String name) throws IOException;
 
-  /** Waits until the names of all files are on the medium as they are now. */
+  /** Blocks until the current file names are durable. */
   void syncDirectory() throws IOException;
 
-  /** Returns how an operator finds a file: its path. */
+  /** Returns a file's path, for messages to the operator. */
   String locate(String name);
 }

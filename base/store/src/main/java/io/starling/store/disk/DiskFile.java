@@ -19,12 +19,11 @@ public interface DiskFile extends Closeable {
    */
   void write(long position, ByteBuffer from) throws IOException;
 
-  /** Cuts the file off. */
   void truncate(long size) throws IOException;
 
   /**
-   * Returns when all that was written is on the medium. After an exception nobody knows what is: to
-   * try again proves nothing, since the system may have forgotten what it could not write.
+   * Blocks until all writes are durable. After an exception, the contents are unknown. A retry
+   * proves nothing, because the operating system may have dropped the data that it could not write.
    */
   void sync() throws IOException;
 }

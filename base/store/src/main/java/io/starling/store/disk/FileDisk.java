@@ -21,18 +21,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory of the file system, locked by the file {@code lock} in it until closed. The lock
- * belongs to the process: it goes with it, also when the process is killed.
+ * A directory of the file system, locked through its file {@code lock} until closed. The lock is
+ * released when the process exits, even if it is killed.
  *
- * <p>Every write and sync passes a {@link DiskTimer}.
+ * <p>A {@link DiskTimer} times every write and sync.
  */
 public final class FileDisk implements Disk {
 
   private static final String LOCK = "lock";
 
   /**
-   * The directories that this process has open. To open the lock file once more and close it would
-   * release the lock, since POSIX gives locks to processes and not to channels.
+   * The directories that this process has open. Opening and closing the lock file again would
+   * release the lock, because POSIX locks belong to processes and not to channels.
    */
   private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -50,9 +50,9 @@ public final class FileDisk implements Disk {
   }
 
   /**
-   * Opens a directory; makes it, with mode 0700, when it is not there.
+   * Opens a directory, and creates it with mode 0700 if needed.
    *
-   * @throws InUseException when somebody else has it open
+   * @throws InUseException if it is already open
    */
   public static FileDisk open(Path directory) throws IOException {
     Path realDirectory = reserve(directory);
@@ -102,7 +102,7 @@ public final class FileDisk implements Disk {
     }
   }
 
-  /** Makes a directory, and those above it; each is to be found there after a power cut. */
+  /** Creates a directory and its missing parents durably. */
   public static void make(Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     if (parent != null && !Files.isDirectory(parent)) {
@@ -190,7 +190,7 @@ public final class FileDisk implements Disk {
     sync(directory);
   }
 
-  /** Waits until the names in any directory are on the medium. */
+  /** Syncs any directory, which makes its file names durable. */
   public static void sync(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       DiskTimer.of(directory).run(() -> channel.force(true));
@@ -202,7 +202,7 @@ public final class FileDisk implements Disk {
     return directory.resolve(name).toString();
   }
 
-  /** Gives the directory free. */
+  /** Unlocks the directory. */
   @Override
   public void close() throws IOException {
     if (isOpen.getAndSet(false)) {
@@ -215,7 +215,7 @@ public final class FileDisk implements Disk {
 
   private record OpenFile(FileChannel channel, DiskTimer timer) implements DiskFile {
 
-    /** The JDK keeps a buffer outside the heap for each thread, as large as its largest write. */
+    /** The JDK keeps an off-heap buffer per thread, as large as that thread's largest write. */
     private static final int WRITE_BYTES_MAX = 1 << 20;
 
     @Override

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * A directory that can have subdirectories, and need not exist yet. Its own files are a {@link
- * Disk}. Except for {@link #delete}, a change is on the medium when its method returns.
+ * Disk}. Except for {@link #delete}, a change is durable when its method returns.
  *
  * <p>Threads: safe for all; waits for the disk.
  */

@@ -8,8 +8,9 @@ public final class InUseException extends IOException {
   private static final long serialVersionUID = 1;
 
   /**
-   * @param directory the path
-   * @param owner who has it, such as {@code process 4711}
+   * Creates the exception for a locked directory.
+   *
+   * @param owner the lock's holder, such as {@code process 4711}
    */
   public InUseException(String directory, String owner) {
     super("the store in " + directory + " is in use by " + owner);

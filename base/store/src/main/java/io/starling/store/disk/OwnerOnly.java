@@ -4,7 +4,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** The attributes of new files and folders that nobody but their owner can use. */
+/** Attributes that restrict new files and folders to their owner. */
 public final class OwnerOnly {
   private OwnerOnly() {}
 

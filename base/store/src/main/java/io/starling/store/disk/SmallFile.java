@@ -9,13 +9,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Secrets in small files that only their owner can read. They appear as a whole, and stay so when
- * the power fails: what is in them is on the medium before they have their name.
+ * Writes secrets to small files that only their owner can read. A file appears atomically, even
+ * after a power cut, because its content is synced before it gets its name.
  */
 public final class SmallFile {
   private SmallFile() {}
 
-  /** Writes a file, in the place of one that is there. */
+  /** Writes a file, replacing an existing one. */
   public static void write(Path file, byte[] content) throws IOException {
     Path draft = draft(file, content);
     try {
@@ -26,13 +26,13 @@ public final class SmallFile {
     FileDisk.sync(file.resolveSibling("."));
   }
 
-  /** Makes a file unless it is there; of several who do so at once, one succeeds. */
+  /** Creates a file unless it exists. Of several concurrent callers, one wins. */
   public static void make(Path file, byte[] content) throws IOException {
     Path draft = draft(file, content);
     try {
       Files.createLink(file, draft);
     } catch (FileAlreadyExistsException _) {
-      // Somebody else was faster.
+      // Another caller created it first.
     } finally {
       Files.delete(draft);
     }
@@ -46,7 +46,7 @@ public final class SmallFile {
     try (DiskFile open = FileDisk.openFile(draft, StandardOpenOption.WRITE)) {
       open.write(0, ByteBuffer.wrap(content));
       open.sync();
-    } catch (IOException e) { // Such as that of a full disk, where it would stay for ever.
+    } catch (IOException e) { // For example on a full disk. The draft would never be deleted.
       Files.delete(draft);
       throw e;
     }

@@ -1,6 +1,6 @@
 /**
- * The port to a directory of files, which the store does all its input and output through, and the
- * real files behind it. Tests have a disk that loses power in their place.
+ * The port through which the store does all file I/O, and its implementation for real files. Tests
+ * substitute a disk that simulates power cuts.
  *
  * <p>Start here: {@link io.starling.store.disk.Disk}, {@link io.starling.store.disk.FileDisk}.
  *

@@ -8,9 +8,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a checkpoint: an image of all that the log's records have led to, up to one of them. It is
- * a file of frames under a temporary name, which gets its own when it is complete and on the
- * medium.
+ * Writes a checkpoint: a snapshot of the state after a given log record. It is a file of frames,
+ * which has a temporary name until it is complete and synced.
  *
  * <p>Threads: one, which need not be the log's.
  */
@@ -18,7 +17,7 @@ public final class CheckpointFile implements Closeable {
 
   static final String PREFIX = "checkpoint-";
 
-  /** The last frame; its payload is the number of the last record that the image includes. */
+  /** The last frame's kind. Its payload is the number of the last record in the snapshot. */
   static final int END = 255;
 
   private static final int BUFFER = 1 << 20;
@@ -39,7 +38,7 @@ public final class CheckpointFile implements Closeable {
     this.file = disk.create(name + Names.UNFINISHED);
   }
 
-  /** Returns the number of the last record that the image includes. */
+  /** Returns the number of the last record in the snapshot. */
   public long record() {
     return record;
   }
@@ -68,7 +67,7 @@ public final class CheckpointFile implements Closeable {
     buffer.clear();
   }
 
-  /** Completes the checkpoint, and waits until it is on the medium. */
+  /** Completes the checkpoint, and syncs it. */
   public void finish() throws IOException {
     write(END, ByteBuffer.allocate(Long.BYTES).putLong(0, record));
     drain();
@@ -78,7 +77,7 @@ public final class CheckpointFile implements Closeable {
     disk.syncDirectory();
   }
 
-  /** Gives up: removes what was written, as far as that is possible. */
+  /** Deletes the incomplete file. */
   public void abandon() throws IOException {
     file.close();
     disk.delete(name + Names.UNFINISHED);
@@ -92,7 +91,7 @@ public final class CheckpointFile implements Closeable {
   /**
    * Reads a checkpoint.
    *
-   * @return what is wrong with it; null when it was read to its end
+   * @return the fault; null if the checkpoint is intact
    */
   static @Nullable Fault read(Disk disk, long record, Replay replay) throws IOException {
     try (DiskFile file = disk.open(Names.numbered(PREFIX, record))) {

@@ -6,11 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Acknowledged records that a log has lost to damage. Recovery notes them in the name of an empty
- * file before it cuts them off, so that a crash cannot hide the loss. A torn write is no cut.
+ * Acknowledged records that a log has lost to damage. Recovery records them in the name of an empty
+ * file before it truncates the log, so that a crash cannot hide the loss. A torn write is not a
+ * cut.
  *
  * @param log the {@link Journal#identity} under which they were written
- * @param last is included. After a power cut, later records can be lost too
+ * @param last inclusive. After a power cut, later records can be lost too
  */
 public record Cut(long log, long first, long last) {
 

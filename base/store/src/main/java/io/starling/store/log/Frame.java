@@ -4,31 +4,31 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * What stands around each record, in segments and in checkpoints; big-endian:
+ * A record with its header, in segments and in checkpoints. Big-endian:
  *
  * <pre>
  *  0  u32  length of the payload
  *  4  u32  CRC-32C of all the other bytes of header and payload
  *  8  u64  number of the record
- * 16  u64  number of the last record that was known to be on the medium when this was written
+ * 16  u64  number of the last record that was known to be synced when this was written
  * 24  u8   version of the format
  * 25  u8   kind, which the owner of the log chooses
  * 26  payload
  * </pre>
  *
  * @param number of the record, from 1; in a checkpoint, of the frame in the file
- * @param durable number of a record
+ * @param durable the last record known to be synced
  * @param kind 0 to 255
- * @param payload of a frame that was read: good until the next is read
+ * @param payload when reading, valid until the next frame is read
  */
 public record Frame(long number, long durable, int kind, ByteBuffer payload) {
 
   static final int HEADER = 26;
 
-  /** The latest format; what is read may be older. */
+  /** The latest format version. Older ones can still be read. */
   static final int FORMAT = 3;
 
-  /** The last kinds that there were in the first two formats, but for the end of checkpoints. */
+  /** The highest kinds in formats 1 and 2, not counting a checkpoint's end frame. */
   private static final int FIRST_KINDS = 3;
 
   private static final int SECOND_KINDS = 6;

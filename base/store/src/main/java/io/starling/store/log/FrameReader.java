@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the frames of a file one after the other, up to its end or to the first that is bad. */
+/** Reads a file's frames in order, up to its end or the first bad frame. */
 final class FrameReader {
 
   private static final int BUFFER = 1 << 20;
@@ -17,10 +17,10 @@ final class FrameReader {
   /** The small buffer, or one that a large frame needed. */
   private ByteBuffer buffer;
 
-  /** Where in the file the buffer begins. */
+  /** The file offset of the buffer's start. */
   private long bufferAt;
 
-  /** Where in the buffer the next frame begins. */
+  /** The buffer offset of the next frame. */
   private int at;
 
   private @Nullable String fault;
@@ -30,9 +30,9 @@ final class FrameReader {
   }
 
   /**
-   * Makes one that reads from a position on.
+   * Creates a reader that starts at a file offset.
    *
-   * @param together how many bytes it reads at once, unless a frame is larger
+   * @param together the read size in bytes, unless a frame is larger
    */
   FrameReader(DiskFile file, long from, int together) throws IOException {
     this.file = file;
@@ -42,7 +42,7 @@ final class FrameReader {
     this.bufferAt = from;
   }
 
-  /** Returns where the next frame begins, or the one that is bad. */
+  /** Returns the file offset of the next frame, or of the bad frame. */
   long offset() {
     return bufferAt + at;
   }
@@ -127,10 +127,10 @@ final class FrameReader {
   }
 
   /**
-   * Looks behind the beginning of a bad frame for intact ones with higher numbers.
+   * Scans past the start of a bad frame for intact frames with higher numbers.
    *
    * @param number the number that the bad frame should have had
-   * @return the highest number that one of them says was on the medium; -1 when there is none
+   * @return the highest {@code durable} number in those frames; -1 if there is none
    */
   long durableBehind(long number) throws IOException {
     long start = offset();

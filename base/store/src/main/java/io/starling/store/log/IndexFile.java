@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The index of a full segment, a file beside it ({@code index-NUMBER}), so that memory does not
- * grow with the journal. A look-up reads a few blocks. Big-endian:
+ * The index of a full segment, in the file {@code index-NUMBER}, so that memory does not grow with
+ * the journal. A look-up reads a few blocks. Big-endian:
  *
  * <pre>
  *  0  u64  magic
@@ -20,8 +20,8 @@ import java.nio.ByteBuffer;
  * 20  u64  latest time of an entry
  * 28  u64  length of the segment
  * 36  u32  CRC-32C of the above
- * 40       for each entry in order: u64 latest time up to it, u32 where in the segment it begins
- *          for each id in order: u64 id, u32 place of its entry
+ * 40       for each entry in order: u64 latest time up to it, u32 offset in the segment
+ *          for each id in order: u64 id, u32 ordinal of its entry
  * </pre>
  *
  * <p>Both are a {@link RowTable}.
@@ -52,7 +52,7 @@ final class IndexFile implements SegmentIndex, Closeable {
     return Names.numbered(PREFIX, base);
   }
 
-  /** Returns whose index a file is: the number of a segment; -1 when it is none. */
+  /** Returns the base of the segment that an index file belongs to; -1 for any other file. */
   static long baseOf(String name) {
     return Names.numberOf(PREFIX, name);
   }
@@ -60,8 +60,8 @@ final class IndexFile implements SegmentIndex, Closeable {
   // ---------------------------------------------------------------------------- writing
 
   /**
-   * Writes the index of a segment that is full, and returns when it is on the medium: an older one
-   * of the same segment must not come back.
+   * Writes and syncs the index of a full segment. The sync ensures that an older index of the same
+   * segment cannot reappear.
    */
   static void write(Disk disk, OpenIndex index) throws IOException {
     Summary segment = index.summary();
@@ -89,8 +89,8 @@ final class IndexFile implements SegmentIndex, Closeable {
   /**
    * Opens the index of a segment.
    *
-   * @throws java.nio.file.NoSuchFileException when there is none
-   * @throws DamagedException when it is not as it was written
+   * @throws java.nio.file.NoSuchFileException if there is none
+   * @throws DamagedException if it is corrupt
    */
   static IndexFile open(Disk disk, long base) throws IOException {
     DiskFile file = disk.open(name(base));

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The indexes of full segments. One that is missing or damaged is made again of its segment.
+ * The indexes of full segments. A missing or damaged index is rebuilt from its segment.
  *
  * <p>Threads: safe for all.
  */
@@ -30,9 +30,9 @@ final class Indexes {
   }
 
   /**
-   * What reading a whole segment has found.
+   * The result of reading a whole segment.
    *
-   * @param index of its entries, up to the damage
+   * @param index covers the entries before the damage
    */
   record Scan(OpenIndex index, @Nullable DamagedException damage) {
 
@@ -64,10 +64,9 @@ final class Indexes {
   }
 
   /**
-   * Returns what the segments have that are followed by another one, and removes the indexes of all
-   * others.
+   * Returns the summaries of all segments except the last, and deletes all other index files.
    *
-   * @param toleratesGaps whether entries may be missing, which is refused otherwise
+   * @param toleratesGaps whether missing entries are skipped instead of causing an exception
    */
   List<Summary> full(List<Segment> segments, boolean toleratesGaps) throws IOException {
     List<Summary> full = new ArrayList<>();
@@ -92,7 +91,7 @@ final class Indexes {
         return index.summary();
       }
     } catch (NoSuchFileException | DamagedException _) {
-      // It is made again.
+      // It is rebuilt below.
     }
     Scan found = scan(segment);
     Summary summary = found.index.summary();
@@ -116,16 +115,16 @@ final class Indexes {
     return summary;
   }
 
-  /** Something that an index tells. */
+  /** A lookup in an index. */
   interface Question {
     long ask(SegmentIndex index) throws IOException;
   }
 
   /**
-   * Asks the index of a full segment.
+   * Runs a lookup in the index of a full segment.
    *
-   * @throws NoSuchFileException when the segment has gone
-   * @throws DamagedException when the segment is damaged, and has no index
+   * @throws NoSuchFileException if the segment was deleted
+   * @throws DamagedException if the segment is damaged and has no index
    */
   long ask(long base, Question question) throws IOException {
     try (IndexFile index = IndexFile.open(disk, base)) {

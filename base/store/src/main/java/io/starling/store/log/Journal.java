@@ -17,17 +17,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbered entries on disk, of which the oldest go when there are too many. They are read from the
- * files, so memory does not grow with their number.
+ * Numbered entries on disk, with limits that evict the oldest. They are read from the files, so
+ * memory does not grow with their number.
  *
  * <pre>{@code
- * long last = journal.append(List.of(new JournalEntry(id, millis, bytes))); // is on the medium
+ * long last = journal.append(List.of(new JournalEntry(id, millis, bytes))); // synced
  * try (JournalReader reader = journal.read(journal.find(id) + 1)) {
  *   reader.next(100).forEach(...);
  * }
  * }</pre>
  *
- * <p>Threads: one at a time appends, trims and closes; all others may read meanwhile.
+ * <p>Threads: one at a time appends, trims and closes; others may read concurrently.
  */
 public final class Journal implements Closeable {
 
@@ -44,7 +44,7 @@ public final class Journal implements Closeable {
   private final Log log;
   private final Indexes indexes;
 
-  /** Null for a journal in clear. */
+  /** Null for an unencrypted journal. */
   private final @Nullable Sealing sealing;
 
   private volatile Parts parts;
@@ -72,11 +72,11 @@ public final class Journal implements Closeable {
   }
 
   /**
-   * Opens a journal, or makes a new one.
+   * Opens or creates a journal.
    *
-   * @throws DamagedException when something that was acknowledged is missing or has changed in the
-   *     last segment, or whole segments are missing, unless the settings say to cut damage off
-   * @throws IOException also when it is encrypted with a key that is not there
+   * @throws DamagedException if acknowledged data in the last segment is missing or corrupt, or
+   *     whole segments are missing, unless the settings allow truncating damage
+   * @throws IOException if its encryption key is not available, among other causes
    */
   public static Journal open(Disk disk, JournalSettings settings) throws IOException {
     Log log = Log.open(disk, settings.log());
@@ -89,14 +89,13 @@ public final class Journal implements Closeable {
   }
 
   /**
-   * Appends entries, and returns when all are on the medium. Many at once cost little more than
-   * one.
+   * Appends entries, and returns once all are synced. A batch costs little more than one entry.
    *
-   * <p>When it throws and {@link #failure()} is null, nothing was appended, and it may be tried
-   * again.
+   * <p>If it throws and {@link #failure()} is null, nothing was appended, and the call can be
+   * retried.
    *
-   * @return the number of the last one
-   * @throws LogFailedException when nobody knows what is on the medium
+   * @return the number of the last entry
+   * @throws LogFailedException if the state on disk is unknown
    */
   public long append(List<JournalEntry> entries) throws IOException {
     return append(entries, () -> {});
@@ -115,7 +114,7 @@ public final class Journal implements Closeable {
     }
     Parts present = parts;
     if (log.end().size() >= settings.segmentBytes()) {
-      IndexFile.write(disk, present.open()); // First, since nothing may fail behind the entries.
+      IndexFile.write(disk, present.open()); // First: nothing may fail after the append.
     }
     long last = log.append(sealing == null ? CLEAR : SEALED, payloads, beforeSync);
     log.mentionAcknowledged();
@@ -212,25 +211,25 @@ public final class Journal implements Closeable {
     parts = parts.rolledTo(log.all().getLast().base());
   }
 
-  /** Sets other bounds; what else the settings say counts when a journal is opened. */
+  /** Changes the size and age limits. The other settings apply only when a journal is opened. */
   public void setBounds(JournalSettings others) {
     settings = others;
   }
 
   /**
-   * Removes the oldest segments that the bounds leave no room for.
+   * Removes the oldest segments that exceed the limits.
    *
-   * @param millis the time, since 1970
+   * @param millis the current time in epoch milliseconds
    */
   public void trim(long millis) throws IOException {
     trim(millis, Long.MAX_VALUE);
   }
 
   /**
-   * Removes the oldest segments that the bounds leave no room for, as far as nobody needs them.
+   * Removes the oldest segments that exceed the limits, unless they are still needed.
    *
-   * @param millis the time, since 1970
-   * @param needed the number of the first entry that stays in any case
+   * @param millis the current time in epoch milliseconds
+   * @param needed the number of the first entry that must be kept
    */
   public void trim(long millis, long needed) throws IOException {
     removeWhile(segment -> segment.end() <= needed && isBeyondBounds(segment, millis));
@@ -243,10 +242,7 @@ public final class Journal implements Closeable {
         || (settings.entries() > 0 && last() - oldest.end() + 1 >= settings.entries());
   }
 
-  /**
-   * Removes the segments in which all entries are before a number, since nobody needs these any
-   * more.
-   */
+  /** Removes the segments whose entries are all before a number. */
   public void trimTo(long number) throws IOException {
     removeWhile(segment -> segment.end() <= number);
   }
@@ -274,12 +270,12 @@ public final class Journal implements Closeable {
 
   // ---------------------------------------------------------------------------- reading
 
-  /** Returns a number that no other journal has; another one when this has lost entries. */
+  /** Returns a unique id of this journal, which changes when it loses entries. */
   public long identity() {
     return Log.identityOf(log.node(), log.generation());
   }
 
-  /** Gives it another {@link #identity}: others know entries of this one that it has lost. */
+  /** Changes the {@link #identity}, because other nodes know of entries that it has lost. */
   public void renew() throws IOException {
     log.beginGeneration();
   }
@@ -302,7 +298,7 @@ public final class Journal implements Closeable {
     return parts.bytes();
   }
 
-  /** Returns how many bytes the entries from a number on take. */
+  /** Returns the size in bytes of the entries from a number onwards. */
   public long bytesFrom(long number) throws IOException {
     Parts present = parts;
     long first = present.from(number);
@@ -344,7 +340,7 @@ public final class Journal implements Closeable {
     return low;
   }
 
-  /** Returns the number of the first entry that is left, or that will come. */
+  /** Returns the number of the oldest entry or, if there is none, of the next one. */
   public long first() {
     return parts.first();
   }
@@ -354,7 +350,7 @@ public final class Journal implements Closeable {
     return parts.last();
   }
 
-  /** Returns the number of an entry by its id; -1 when it is not here, or not any more. */
+  /** Returns the number of the entry with an id; -1 if there is none. */
   public long find(long id) throws IOException {
     return find(id, 0);
   }
@@ -372,10 +368,10 @@ public final class Journal implements Closeable {
   }
 
   /**
-   * Returns the number of the first entry made at or after a time; that of the next one to come
-   * when there is none.
+   * Returns the number of the first entry at or after a time or, if there is none, of the next
+   * entry to be appended.
    *
-   * @param millis since 1970
+   * @param millis in epoch milliseconds
    */
   public long since(long millis) throws IOException {
     Parts present = parts;
@@ -391,7 +387,7 @@ public final class Journal implements Closeable {
     return found < 0 ? present.last() + 1 : Math.min(found, present.last() + 1);
   }
 
-  /** Returns -1 for a segment that has gone. */
+  /** Returns -1 if the segment was deleted. */
   private long ask(Summary segment, Indexes.Question question) throws IOException {
     try {
       return indexes.ask(segment.base(), question);
@@ -401,9 +397,9 @@ public final class Journal implements Closeable {
   }
 
   /**
-   * Reads on from an entry, also those that come later.
+   * Returns a reader, which also sees entries that are appended later.
    *
-   * @param from its number
+   * @param from the number of the first entry to read
    */
   public JournalReader read(long from) {
     return read(from, READ_BYTES);
@@ -414,12 +410,12 @@ public final class Journal implements Closeable {
     return new JournalReader(this, disk, from, redaction, bufferBytes);
   }
 
-  /** Returns the number of the first entry that is there at or behind a number. */
+  /** Returns the number of the first remaining entry at or after a number. */
   long from(long number) {
     return parts.from(number);
   }
 
-  /** Returns the segment with an entry; null when the entry has gone or has not come. */
+  /** Returns an entry's segment; null if the entry was removed or is not yet appended. */
   @Nullable Summary segmentOf(long number) {
     return parts.segmentOf(number);
   }
@@ -431,7 +427,7 @@ public final class Journal implements Closeable {
         || !segment.equals(present.segmentOf(segment.base()));
   }
 
-  /** Returns where in its segment an entry begins. */
+  /** Returns an entry's offset in its segment. */
   long position(Summary segment, long number) throws IOException {
     OpenIndex open = parts.open();
     return segment.base() == open.summary().base()
@@ -460,12 +456,12 @@ public final class Journal implements Closeable {
     return new JournalEntry(id, millis, bytes);
   }
 
-  /** Returns why it takes nothing any more; null while it does. */
+  /** Returns why the journal has failed; null if it has not. */
   public @Nullable LogFailedException failure() {
     return log.failure();
   }
 
-  /** Closes the files, which stay. */
+  /** Closes the files without deleting them. */
   @Override
   public void close() throws IOException {
     synchronized (closing) {

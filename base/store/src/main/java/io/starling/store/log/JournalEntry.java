@@ -1,11 +1,10 @@
 package io.starling.store.log;
 
 /**
- * What a {@link Journal} keeps.
+ * An entry of a {@link Journal}.
  *
- * @param id names it, and comes once
- * @param millis when it was made, in milliseconds since 1970
- * @param bytes its content
+ * @param id unique within the journal
+ * @param millis its creation time in epoch milliseconds
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record JournalEntry(long id, long millis, byte[] bytes) {}

@@ -3,8 +3,8 @@ package io.starling.store.log;
 import java.io.IOException;
 
 /**
- * Encrypts the key that a journal has for its entries. It lies beside them, so when the keys of the
- * store change, no entry needs to be written anew.
+ * Encrypts a journal's data key. That key is stored next to the entries, so rotating the store's
+ * keys rewrites no entry.
  *
  * <p>Threads: safe for all.
  */
@@ -37,16 +37,16 @@ public interface JournalKeys {
   /** Returns whether new journals are encrypted. */
   boolean encrypt();
 
-  /** Returns a key encrypted. */
+  /** Encrypts a data key. */
   byte[] seal(byte[] key);
 
   /**
-   * Returns the key that something was made of.
+   * Decrypts a data key.
    *
-   * @throws IOException when it cannot be decrypted; the message tells what is missing
+   * @throws IOException if it cannot be decrypted; the message names what is missing
    */
   byte[] open(byte[] sealed) throws IOException;
 
-  /** Returns whether a key is encrypted as new ones are. */
+  /** Returns whether a data key is encrypted with the current key. */
   boolean isPresent(byte[] sealed);
 }

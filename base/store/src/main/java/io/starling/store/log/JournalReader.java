@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the entries of a {@link Journal} in their order, each once. It never holds more of them
- * than somebody has asked for.
+ * Reads the entries of a {@link Journal} in order, each once. It never holds more entries than the
+ * caller asked for.
  *
  * <p>Threads: one at a time.
  */
@@ -25,7 +25,7 @@ public final class JournalReader implements Closeable {
   private final int bufferBytes;
   private long next;
 
-  /** Where it can go on after damage that it has told. */
+  /** The number of the first entry after the damage that was last reported. */
   private long behindDamage;
 
   private @Nullable DiskFile file;
@@ -36,7 +36,7 @@ public final class JournalReader implements Closeable {
   private long base;
   private long position;
 
-  /** Reads the file up to the entry that was the last one when this was made. */
+  /** Valid up to {@code framesLast}, the journal's last entry when this was created. */
   private @Nullable FrameReader frames;
 
   private long framesLast;
@@ -86,8 +86,7 @@ public final class JournalReader implements Closeable {
   }
 
   /**
-   * Returns whether entries have gone, or are damaged, that were to be read: {@link #skip} goes on
-   * behind them.
+   * Returns whether the next entries were removed or are damaged. {@link #skip} moves past them.
    */
   public boolean hasMissed() {
     return behindMissed() > next;
@@ -98,9 +97,9 @@ public final class JournalReader implements Closeable {
   }
 
   /**
-   * Goes on with the oldest entry that is left, or behind the damage.
+   * Moves to the oldest remaining entry, or past the damage.
    *
-   * @return how many are missing
+   * @return the number of skipped entries
    */
   public long skip() throws IOException {
     long missed = behindMissed() - next;
@@ -112,19 +111,19 @@ public final class JournalReader implements Closeable {
   }
 
   /**
-   * Reads some entries; none when there are no more now, or when the next one has gone.
+   * Reads up to {@code most} entries; none at the end, or if the next entry was removed.
    *
-   * @throws DamagedException when the next entry has changed on the medium, or its file is missing
+   * @throws DamagedException if the next entry is corrupt, or its file is missing
    */
   public List<JournalEntry> next(int most) throws IOException {
     return next(most, Long.MAX_VALUE);
   }
 
   /**
-   * Reads some entries; none when there are no more now, or when the next one has gone.
+   * Reads up to {@code most} entries; none at the end, or if the next entry was removed.
    *
-   * @param bytes ends with the entry that makes them as large as this
-   * @throws DamagedException when the next entry has changed on the medium, or its file is missing
+   * @param bytes reading stops after the entry that reaches this total size
+   * @throws DamagedException if the next entry is corrupt, or its file is missing
    */
   public List<JournalEntry> next(int most, long bytes) throws IOException {
     List<JournalEntry> read = new ArrayList<>();
@@ -149,17 +148,17 @@ public final class JournalReader implements Closeable {
       close();
     } catch (IOException failure) {
       close();
-      if (read.isEmpty()) { // Otherwise the next call tells.
+      if (read.isEmpty()) { // Otherwise the next call reports it.
         throw failure;
       }
     }
     if (next > framesLast) {
-      frames = null; // It may be long until there is more.
+      frames = null; // Frees the buffer, because the next entry may be far off.
     }
     return read;
   }
 
-  /** Returns the frame of the next entry, which is on the medium; null when it has gone. */
+  /** Returns the frame of the next entry, which must be synced; null if it was removed. */
   private @Nullable Frame frame() throws IOException {
     while (true) {
       DiskFile open = file == null ? open() : file;
@@ -168,7 +167,7 @@ public final class JournalReader implements Closeable {
       }
       FrameReader reader = frames;
       if (reader == null || next > framesLast) {
-        framesLast = journal.last(); // Before the size: the file may end with a part of an entry.
+        framesLast = journal.last(); // Before the size: the file may end in a partial entry.
         reader = new FrameReader(open, position, bufferBytes);
         frames = reader;
       }
@@ -182,11 +181,11 @@ public final class JournalReader implements Closeable {
         behindDamage = next + 1;
         throw damage(base, position, fault);
       }
-      // The segment is full, and the next one goes on.
+      // The segment has ended, so continue with the next one.
     }
   }
 
-  /** Opens the segment of the next entry; null when it has gone. */
+  /** Opens the segment of the next entry; null if it was removed. */
   private @Nullable DiskFile open() throws IOException {
     Summary segment = journal.segmentOf(next);
     if (segment == null) {
@@ -217,7 +216,7 @@ public final class JournalReader implements Closeable {
     return new DamagedException(disk.locate(new Segment(segment).name()), offset, reason);
   }
 
-  /** Closes its file; it can go on reading. */
+  /** Closes the current file. The reader stays usable. */
   @Override
   public void close() throws IOException {
     try (DiskFile _ = file;

@@ -4,18 +4,17 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * How a {@link Journal} works. When any bound is passed, the oldest entries go, a segment at a
- * time: so it may hold one segment more.
+ * The settings of a {@link Journal}. When a limit is exceeded, the oldest entries are removed in
+ * whole segments, so the journal can exceed a limit by one segment.
  *
- * @param segmentBytes the size at which a new segment is begun
- * @param entries the most entries, 0 for no bound
- * @param bytes the most bytes on disk
- * @param age the longest time that an entry is kept
- * @param cutsDamage whether a journal that is damaged is cut off before the damage instead of
- *     refused
- * @param freshNode the identity of the node, should the journal be new
- * @param freshFirst the number of the first entry, should the journal be new
- * @param keys encrypt it
+ * @param segmentBytes the size at which a new segment is started
+ * @param entries the maximum number of entries; 0 for no limit
+ * @param bytes the maximum size on disk
+ * @param age the maximum age of an entry
+ * @param cutsDamage whether a damaged journal is truncated at the damage instead of refused
+ * @param freshNode the node's identity, if the journal is new
+ * @param freshFirst the number of the first entry, if the journal is new
+ * @param keys encrypts the journal's data key
  */
 public record JournalSettings(
     long segmentBytes,
@@ -27,10 +26,10 @@ public record JournalSettings(
     long freshFirst,
     JournalKeys keys) {
 
-  /** The size of segments that fits most journals: their tables take memory while they are open. */
+  /** A segment size that suits most journals. An open segment's index is held in memory. */
   public static final long SEGMENT_BYTES = 16 << 20;
 
-  /** Makes settings of a journal that begins with entry 1, without encryption. */
+  /** Creates settings for an unencrypted journal that starts at entry 1. */
   public JournalSettings(
       long segmentBytes,
       long entries,
@@ -41,13 +40,12 @@ public record JournalSettings(
     this(segmentBytes, entries, bytes, age, cutsDamage, freshNode, 1, JournalKeys.NONE);
   }
 
-  /** Returns these with encryption. */
   public JournalSettings withKeys(JournalKeys newKeys) {
     return new JournalSettings(
         segmentBytes, entries, bytes, age, cutsDamage, freshNode, freshFirst, newKeys);
   }
 
-  /** Returns these for a journal that begins with another entry: it has the numbers of others. */
+  /** Sets the first number of a new journal, so that its numbering matches other journals. */
   public JournalSettings beginningWith(long number) {
     return new JournalSettings(
         segmentBytes, entries, bytes, age, cutsDamage, freshNode, number, keys);

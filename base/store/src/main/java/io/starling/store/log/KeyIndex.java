@@ -62,7 +62,7 @@ public final class KeyIndex {
     }
   }
 
-  /** Pays for a part of the index. Without memory, searches read more from the disk. */
+  /** The memory account for a part of the index. Without memory, searches read more from disk. */
   @FunctionalInterface
   public interface Memory {
     /** Sets the charged bytes. Returns false, and changes nothing, if there is no room. */
@@ -108,7 +108,7 @@ public final class KeyIndex {
    *
    * @param wanted at least one key. Only the first one causes files to be built; in each segment,
    *     the search follows the rarest one that is indexed.
-   * @param bytes ends with the entry that makes them as large as this
+   * @param bytes the search stops after the entry that reaches this total size
    * @return at least the entries with all of the keys up to where the search stopped, and the last
    *     entry searched, whatever its keys; none if the index cannot be used at {@code from}
    */

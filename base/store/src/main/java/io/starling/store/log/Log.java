@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Numbered records, durable in the order in which they were appended.
  *
- * <p>On the disk are segments ({@code log-NUMBER}, named for their first record), checkpoints
- * ({@code checkpoint-NUMBER}, named for the last record that they include; two are kept), and a
- * {@code superblock}. A checkpoint begins a new segment, so what was before the older of the two
- * checkpoints is whole files and can be deleted.
+ * <p>The files are segments ({@code log-NUMBER}, named for their first record), checkpoints ({@code
+ * checkpoint-NUMBER}, named for their last record; two are kept), and a {@code superblock}. A
+ * checkpoint starts a new segment, so the records before the older checkpoint can be deleted as
+ * whole files.
  *
  * <p>Threads: one at a time.
  */
@@ -31,17 +31,17 @@ public final class Log implements Closeable {
   /** The largest buffer that is kept: hundreds of logs may be open. */
   private static final int BUFFER = 64 << 10;
 
-  /** A file by which is seen whether there is room. */
+  /** The probe file that tests for free disk space. */
   private static final String ROOM = "room";
 
   private static final int ROOM_BYTES = 64 << 10;
 
   /**
-   * What opening the log came upon.
+   * What recovery found when the log was opened.
    *
-   * @param wasTorn whether something unfinished was cut off, as a power cut leaves it
-   * @param wasCut whether the log was damaged and cut off before the damage
-   * @param spoiledCheckpoints how many checkpoints could not be read
+   * @param wasTorn whether a torn write, as left by a power cut, was truncated
+   * @param wasCut whether the log was truncated because of damage
+   * @param spoiledCheckpoints the number of unreadable checkpoints
    */
   public record Opening(boolean wasTorn, boolean wasCut, int spoiledCheckpoints) {}
 
@@ -58,10 +58,10 @@ public final class Log implements Closeable {
   private final List<Long> checkpoints;
   private DiskFile file;
 
-  /** The length of the open segment, of which all is on the medium. */
+  /** The length of the open segment, all of which is synced. */
   private long size;
 
-  /** The number of the last record; it is on the medium. */
+  /** The number of the last record, which is synced. */
   private long last;
 
   private long acknowledged;
@@ -93,20 +93,20 @@ public final class Log implements Closeable {
   }
 
   /**
-   * Opens a log that is never replayed and has no checkpoints, or makes a new one. Only its last
-   * segment is looked at, so that takes no longer when the log is long.
+   * Opens or creates a log that is never replayed and has no checkpoints. Only the last segment is
+   * read, so a long log opens as fast as a short one.
    *
-   * @throws DamagedException as {@link #open(Disk, LogSettings, Replay)}
+   * @throws DamagedException as for {@link #open(Disk, LogSettings, Replay)}
    */
   static Log open(Disk disk, LogSettings settings) throws IOException {
     return recovered(disk, settings, null);
   }
 
   /**
-   * Opens a log, or makes a new one, and replays what it holds.
+   * Opens or creates a log, and replays it.
    *
-   * @throws DamagedException when something that was acknowledged is missing or has changed, unless
-   *     the settings say to cut it off; also then, if no checkpoint is intact
+   * @throws DamagedException if acknowledged data is missing or corrupt, unless the settings allow
+   *     truncating it; regardless of the settings if no checkpoint is intact
    */
   public static Log open(Disk disk, LogSettings settings, Replay replay) throws IOException {
     return recovered(disk, settings, replay);
@@ -125,14 +125,14 @@ public final class Log implements Closeable {
   }
 
   /**
-   * Appends records, one for each payload, and returns when all are on the medium.
+   * Appends one record per payload, and returns once all are synced.
    *
-   * <p>When it throws and {@link #failure()} is null, nothing was appended, and it may be tried
-   * again.
+   * <p>If it throws and {@link #failure()} is null, nothing was appended, and the call can be
+   * retried.
    *
    * @param kind 0 to 255
-   * @return the number of the last one
-   * @throws LogFailedException when nobody knows what is on the medium
+   * @return the number of the last record
+   * @throws LogFailedException if the state on disk is unknown
    */
   public long append(int kind, List<ByteBuffer> payloads) throws IOException {
     return append(kind, payloads, () -> {});
@@ -178,10 +178,10 @@ public final class Log implements Closeable {
   }
 
   /**
-   * Removes the records behind an earlier end, since when nothing else was done with the log: who
-   * has appended them has told nobody.
+   * Rolls the log back to an earlier end. Only appends may have happened since then, and their
+   * records must not have been acknowledged.
    *
-   * @throws LogFailedException when nobody knows what is on the medium
+   * @throws LogFailedException if the state on disk is unknown
    */
   public void takeBack(End end) throws IOException {
     check();
@@ -227,7 +227,7 @@ public final class Log implements Closeable {
     return buffer.clear();
   }
 
-  /** Removes what a write left that failed, so that what was refused is not there later on. */
+  /** Truncates the remains of a failed write, so that refused records never reappear. */
   private void takeBack() throws LogFailedException {
     try {
       file.truncate(size);
@@ -279,7 +279,7 @@ public final class Log implements Closeable {
       } catch (IOException unknown) {
         throw fail(unknown);
       }
-      syncDirectory(); // Its records go into the segment before, where a later start must look.
+      syncDirectory(); // Its records go to the previous segment, which recovery must read.
       throw notWritten;
     }
     sync(begun);
@@ -298,8 +298,8 @@ public final class Log implements Closeable {
   }
 
   /**
-   * Notes in the superblock which records are on the medium, if it does not know: so that their
-   * loss will be noticed. The records are safe without that, so a failed call can be repeated.
+   * Records the last synced record in the superblock, so that recovery can detect its loss. The
+   * records are durable without this, so a failed call can be retried.
    */
   public void noteAcknowledged() throws IOException {
     check();
@@ -312,8 +312,8 @@ public final class Log implements Closeable {
   }
 
   /**
-   * Tells the superblock which records are on the medium, without waiting: so that their loss will
-   * be noticed after a kill, and most often after a power cut. For logs that are never replayed.
+   * Records the last synced record in the superblock, without a sync. Recovery then detects a loss
+   * after a kill, and usually after a power cut. Only for logs that are never replayed.
    */
   void mentionAcknowledged() {
     try {
@@ -331,34 +331,31 @@ public final class Log implements Closeable {
     }
   }
 
-  /** Notes that records were lost, as when the log is cut off. */
+  /** Starts a new generation because records were lost, as after a truncation. */
   void beginGeneration() throws IOException {
     check();
     generation++;
-    acknowledged = -1; // So that it is noted in any case.
+    acknowledged = -1; // Forces the superblock write.
     try {
       noteAcknowledged();
-    } catch (IOException unknown) { // Either generation may be on the medium.
+    } catch (IOException unknown) { // Either generation may be on disk.
       throw fail(unknown);
     }
   }
 
-  /** Returns whether there is something to note. */
+  /** Returns true if the superblock needs no update: it is current, or the log has failed. */
   public boolean isAcknowledgedNoted() {
     return acknowledged == last || failure != null;
   }
 
-  /**
-   * Begins a checkpoint of all records that there are now. When it is finished, {@link #finished}
-   * must be called.
-   */
+  /** Begins a checkpoint of all current records. Call {@link #finished} when it is complete. */
   public CheckpointFile beginCheckpoint() throws IOException {
     check();
     roll();
     return new CheckpointFile(disk, last);
   }
 
-  /** Is told that a checkpoint is on the medium; deletes the files that nobody needs any more. */
+  /** Registers a synced checkpoint, and deletes the files that are now obsolete. */
   public void finished(CheckpointFile checkpoint) throws IOException {
     checkpoints.add(checkpoint.record());
     if (checkpoints.size() < KEPT_CHECKPOINTS) {
@@ -367,7 +364,7 @@ public final class Log implements Closeable {
     while (checkpoints.size() > KEPT_CHECKPOINTS) {
       disk.delete(Names.numbered(CheckpointFile.PREFIX, checkpoints.removeFirst()));
     }
-    disk.syncDirectory(); // A checkpoint without its log would look like damage, if others fail.
+    disk.syncDirectory(); // A leftover checkpoint without its log would look like damage.
     while (segments.size() > 1 && segments.get(1).base() <= checkpoints.getFirst() + 1) {
       disk.delete(segments.removeFirst().name());
     }
@@ -379,14 +376,14 @@ public final class Log implements Closeable {
     check();
     disk.delete(segments.getFirst().name()); // It stays the first one when this fails.
     segments.removeFirst();
-    syncDirectory(); // If a later one went and this one stayed, that would look like damage.
+    syncDirectory(); // If only a later deletion were durable, the gap would look like damage.
   }
 
   private long lastCheckpoint() {
     return checkpoints.isEmpty() ? 0 : checkpoints.getLast();
   }
 
-  /** Returns whether the disk takes a small file, which is deleted again. */
+  /** Tests for free space by writing and deleting a small file. */
   public boolean hasRoom() {
     try {
       disk.delete(ROOM);
@@ -402,7 +399,7 @@ public final class Log implements Closeable {
     }
   }
 
-  /** Returns why the log takes nothing any more; null while it does. */
+  /** Returns why the log has failed; null if it has not. */
   public @Nullable LogFailedException failure() {
     return failure;
   }
@@ -412,12 +409,12 @@ public final class Log implements Closeable {
     return last;
   }
 
-  /** Returns the identity of the node, made once for the directory. */
+  /** Returns the node's identity, created once per directory. */
   public UUID node() {
     return node;
   }
 
-  /** Returns 1, and one more for each time that the log was cut off or has lost records. */
+  /** Returns 1 plus the number of times that the log was truncated or lost records. */
   public int generation() {
     return generation;
   }
@@ -427,12 +424,11 @@ public final class Log implements Closeable {
     return epoch;
   }
 
-  /** Returns what opening it came upon. */
   public Opening opening() {
     return opening;
   }
 
-  /** Returns what this opening and all earlier ones have cut off. Any thread can call it. */
+  /** Returns the cuts from this and all earlier recoveries. Any thread can call it. */
   public List<Cut> cuts() {
     return cuts;
   }
@@ -446,7 +442,7 @@ public final class Log implements Closeable {
     return cutRecords;
   }
 
-  /** Returns how often it has waited for the medium. */
+  /** Returns the number of syncs. */
   public long syncs() {
     return syncs;
   }
@@ -456,7 +452,7 @@ public final class Log implements Closeable {
     return segments;
   }
 
-  /** Closes the files. What was appended is on the medium; that it was is noted, if possible. */
+  /** Updates the superblock if possible, and closes the files. All appends are already synced. */
   @Override
   public void close() throws IOException {
     try {

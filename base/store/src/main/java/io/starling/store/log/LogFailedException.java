@@ -2,7 +2,7 @@ package io.starling.store.log;
 
 import java.io.IOException;
 
-/** The log does not know any more what is on the medium; it takes nothing until opened again. */
+/** The log's state on disk is unknown. It refuses writes until it is reopened. */
 public final class LogFailedException extends IOException {
 
   private static final long serialVersionUID = 1;

@@ -3,16 +3,16 @@ package io.starling.store.log;
 import java.util.UUID;
 
 /**
- * How a log is opened.
+ * The settings of a log.
  *
- * @param segmentBytes the size at which a new segment is begun
- * @param cutsDamage whether a log that is damaged is cut off before the damage instead of refused
- * @param freshNode the identity of the node, should the log be new
- * @param freshFirst the number of the first record, should the log be new
+ * @param segmentBytes the size at which a new segment is started
+ * @param cutsDamage whether a damaged log is truncated at the damage instead of refused
+ * @param freshNode the node's identity, if the log is new
+ * @param freshFirst the number of the first record, if the log is new
  */
 public record LogSettings(long segmentBytes, boolean cutsDamage, UUID freshNode, long freshFirst) {
 
-  /** Makes settings of a log that begins with record 1. */
+  /** Creates settings for a log that starts at record 1. */
   public LogSettings(long segmentBytes, boolean cutsDamage, UUID freshNode) {
     this(segmentBytes, cutsDamage, freshNode, 1);
   }

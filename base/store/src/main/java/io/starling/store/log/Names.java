@@ -1,9 +1,9 @@
 package io.starling.store.log;
 
-/** Names of files: those with a number have 20 digits, so that they sort. */
+/** File names. Numbers are padded to 20 digits, so that the names sort. */
 final class Names {
 
-  /** Ends the names of files that are being written; opening removes them. */
+  /** The suffix of files that are being written. Recovery deletes them. */
   static final String UNFINISHED = ".tmp";
 
   private static final int DIGITS = 20;
@@ -15,7 +15,7 @@ final class Names {
     return prefix + "0".repeat(DIGITS - digits.length()) + digits;
   }
 
-  /** Returns the number in a name; -1 when it is no such name. */
+  /** Returns the number in a name; -1 if the name does not match. */
   static long numberOf(String prefix, String name) {
     if (!name.startsWith(prefix) || name.length() != prefix.length() + DIGITS) {
       return -1;

@@ -3,23 +3,22 @@ package io.starling.store.log;
 import java.util.Arrays;
 
 /**
- * The index of the open segment, which grows with it.
+ * The in-memory index of the open segment.
  *
- * <p>Threads: one adds, all others may look meanwhile.
+ * <p>Threads: one adds; others may read concurrently.
  */
 final class OpenIndex implements SegmentIndex {
 
   private final long base;
   private long[] ids = new long[64];
 
-  /** The latest time up to each entry: clocks are set back, and this still is in order. */
+  /** The running maximum of the entries' times, which stays sorted if the clock is set back. */
   private long[] times = new long[64];
 
   private int[] positions = new int[64];
   private int count;
   private long bytes = Segment.HEADER;
 
-  /** Makes the index of a segment without entries. */
   OpenIndex(long base) {
     this.base = base;
   }
@@ -27,7 +26,7 @@ final class OpenIndex implements SegmentIndex {
   /**
    * Adds the next entry.
    *
-   * @param length how much longer the segment has become
+   * @param length the size of its frame in bytes
    */
   synchronized void add(long id, long millis, int length) {
     if (count == ids.length) {
@@ -52,7 +51,7 @@ final class OpenIndex implements SegmentIndex {
 
   @Override
   public synchronized long find(long id) {
-    for (int i = count - 1; i >= 0; i--) { // Whoever looks here has most often seen the latest.
+    for (int i = count - 1; i >= 0; i--) { // Most lookups are for recent entries.
       if (ids[i] == id) {
         return base + i;
       }
@@ -75,14 +74,14 @@ final class OpenIndex implements SegmentIndex {
     return low == count ? -1 : base + low;
   }
 
-  /** Tells all entries in order: the latest time up to each, and where it begins. */
+  /** Writes a row per entry, in order: the latest time up to it, and its offset. */
   void places(RowTable.Writer to) {
     for (int i = 0; i < count; i++) {
       to.add(times[i], positions[i]);
     }
   }
 
-  /** Tells all ids in order, each with the place of its entry. */
+  /** Writes the sorted ids, each with its entry's ordinal in the segment. */
   void ids(RowTable.Writer to) {
     long[] sorted = Arrays.copyOf(ids, count);
     Arrays.sort(sorted);

@@ -6,12 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a journal has. It is replaced as a whole, so that readers see no half of a change.
+ * A snapshot of a journal's segments. It is replaced atomically, so readers never see a partial
+ * change.
  *
  * @param full the full segments in order
- * @param open the index of the last segment, to which more may have been added since
- * @param last the number of the last entry on the medium
- * @param fullBytes the length of the full segments
+ * @param open the index of the last segment, which may have grown since
+ * @param last the number of the last synced entry
+ * @param fullBytes the total size of the full segments
  */
 record Parts(List<Summary> full, OpenIndex open, long last, long fullBytes) {
 
@@ -19,12 +20,11 @@ record Parts(List<Summary> full, OpenIndex open, long last, long fullBytes) {
     return new Parts(full, open, last, full.stream().mapToLong(Summary::bytes).sum());
   }
 
-  /** Returns these with a later last entry. */
   Parts upTo(long newLast) {
     return new Parts(full, open, newLast, fullBytes);
   }
 
-  /** Returns these with the open segment that begins with a number: these, if it is theirs. */
+  /** Starts a new open segment at {@code base}, unless the open one already starts there. */
   Parts rolledTo(long base) {
     Summary segment = open.summary();
     if (segment.base() == base) {
@@ -35,7 +35,7 @@ record Parts(List<Summary> full, OpenIndex open, long last, long fullBytes) {
     return of(more, new OpenIndex(base), last);
   }
 
-  /** Returns these without the oldest segment, which is full. */
+  /** Returns a copy without the oldest full segment. */
   Parts withoutOldest() {
     return of(List.copyOf(full.subList(1, full.size())), open, last);
   }
@@ -44,12 +44,12 @@ record Parts(List<Summary> full, OpenIndex open, long last, long fullBytes) {
     return fullBytes + open.summary().bytes();
   }
 
-  /** Returns the number of the first entry that is left, or that will come. */
+  /** Returns the number of the oldest entry or, if there is none, of the next one. */
   long first() {
     return full.isEmpty() ? open.summary().base() : full.getFirst().base();
   }
 
-  /** Returns the number of the first entry that is there at or behind a number. */
+  /** Returns the number of the first remaining entry at or after a number. */
   long from(long number) {
     int index = indexOf(number);
     if (index < full.size() && number < full.get(index).base()) {
@@ -58,7 +58,7 @@ record Parts(List<Summary> full, OpenIndex open, long last, long fullBytes) {
     return index == full.size() ? Math.max(number, open.summary().base()) : number;
   }
 
-  /** Returns the segment with an entry; null when there is none, or the entry will come. */
+  /** Returns an entry's segment; null if the entry is missing or not yet appended. */
   @Nullable Summary segmentOf(long number) {
     if (number > last) {
       return null;
@@ -68,7 +68,7 @@ record Parts(List<Summary> full, OpenIndex open, long last, long fullBytes) {
     return number < found.base() ? null : found;
   }
 
-  /** Returns the first full segment that ends behind a number. */
+  /** Returns the index of the first full segment that ends after a number. */
   private int indexOf(long number) {
     int low = 0;
     int high = full.size();

@@ -15,18 +15,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what is on the disk when a log is opened, tells a power cut from damage, and leaves the
- * files as if neither had been.
+ * Reads a log's files when it is opened, distinguishes torn writes from damage, and leaves the
+ * files consistent.
  *
- * <p>The rule: the first bad record of the last segment is where a power cut tore an unfinished
- * write, if nothing says that it ever was on the medium: neither the superblock, nor an intact
- * record behind it. Anything else is damage.
+ * <p>The first bad record of the last segment is a torn write if neither the superblock nor a later
+ * intact record says that it was synced. Anything else is damage.
  */
 final class Recovery {
 
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
-  /** Instead of the place of a segment: what is damaged is none. */
+  /** Used instead of a segment index when the damage is not in a segment. */
   private static final int SUPERBLOCK = -1;
 
   private static final int NO_SEGMENT = -2;
@@ -35,7 +34,7 @@ final class Recovery {
   private final LogSettings settings;
   private final @Nullable Replay replay;
 
-  /** In order; of the checkpoints those that are intact or were not looked at. */
+  /** Both lists are sorted. Checkpoints that are found to be damaged are removed. */
   private final List<Segment> segments = new ArrayList<>();
 
   private final List<Long> checkpoints = new ArrayList<>();
@@ -46,7 +45,7 @@ final class Recovery {
   private long epoch;
   private long acknowledged;
 
-  /** Number of the last record of the checkpoint, then of the last that was read. */
+  /** The number of the checkpoint's last record, and then of the last record read. */
   private long last;
 
   private boolean wasTorn;
@@ -55,9 +54,9 @@ final class Recovery {
   private int spoiledCheckpoints;
 
   /**
-   * Makes a recovery.
+   * Prepares a recovery.
    *
-   * @param replay is told what the log holds; null when only its last segment is to be looked at
+   * @param replay receives the log's contents; null to check only the last segment
    */
   Recovery(Disk disk, LogSettings settings, @Nullable Replay replay) {
     this.disk = disk;
@@ -66,7 +65,7 @@ final class Recovery {
     this.node = settings.freshNode();
   }
 
-  /** A place in a segment where the log is not as it was written. */
+  /** The location and cause of damage in the log. */
   private record Damage(int segment, long offset, String reason) {}
 
   void run() throws IOException {
@@ -97,15 +96,15 @@ final class Recovery {
       superblock.confirm();
     }
     epoch++;
-    // Both slots, so that none that is spoiled later leads back to an older epoch.
+    // Write both slots, so that later damage to one cannot bring back an older epoch.
     superblock.write(node, generation, epoch, last);
     superblock.write(node, generation, epoch, last);
   }
 
   /**
-   * Brings to the medium what was read. After a sync that failed the system may show, from memory,
-   * what it never wrote and has ceased to try; so whatever nobody has noted to be on the medium is
-   * written once more, as it is.
+   * Makes the data that was read durable. After a failed sync, the page cache can show data that
+   * the operating system never wrote and no longer retries. So everything that the superblock does
+   * not confirm is written again.
    */
   private void writeAgain() throws IOException {
     disk.syncDirectory();
@@ -151,7 +150,7 @@ final class Recovery {
       acknowledged = facts.acknowledged();
       return null;
     }
-    // A store that lost power while it was made has nothing else.
+    // After a power cut during its creation, a store has no other files.
     return segments.isEmpty() && checkpoints.isEmpty()
         ? null
         : new Damage(
@@ -196,7 +195,7 @@ final class Recovery {
     }
     boolean hasLog = indexOf(last + 1) < segments.size();
     if (newest != null && !(hasLog && segments.get(indexOf(last + 1)).base() == last + 1)) {
-      throw newest; // Nothing intact leads to where the log begins.
+      throw newest; // No intact checkpoint reaches the start of the log.
     }
     for (long record : spoiled) {
       String name = Names.numbered(CheckpointFile.PREFIX, record);
@@ -206,7 +205,7 @@ final class Recovery {
     }
   }
 
-  /** Reads the segments with records behind the checkpoint; returns where they are damaged. */
+  /** Reads the segments after the checkpoint, and returns the first damage. */
   private @Nullable Damage readSegments() throws IOException {
     int first = indexOf(last + 1);
     if (first == segments.size()) {
@@ -227,7 +226,7 @@ final class Recovery {
     return null;
   }
 
-  /** Returns the place of the first segment that begins with a record or one behind it. */
+  /** Returns the index of the first segment that starts at or after a record. */
   private int indexOf(long record) {
     int index = 0;
     while (index < segments.size() && segments.get(index).base() < record) {
@@ -242,7 +241,7 @@ final class Recovery {
       if (!segment.hasHeader(file)) {
         boolean isEmpty = isLast && new FrameReader(file, 0).durableBehind(last) < 0;
         if (isEmpty && last >= acknowledged) {
-          remove(segment); // Power was lost while it was made.
+          remove(segment); // Power was lost while it was created.
           return null;
         }
         return new Damage(index, 0, "the header of the segment is damaged");
@@ -284,7 +283,7 @@ final class Recovery {
     disk.syncDirectory();
     segments.remove(segment);
     if (segments.isEmpty() && checkpoints.isEmpty()) {
-      last = 0; // It is as new as it was.
+      last = 0; // The log counts as new again.
     }
     wasTorn = true;
   }
@@ -313,7 +312,7 @@ final class Recovery {
     return new DamagedException(disk.locate(name), damage.offset, damage.reason);
   }
 
-  /** Keeps a copy of all from the damage on, and cuts it off. */
+  /** Saves a copy of everything from the damage onwards, and truncates the log there. */
   private void cut(Damage damage) throws IOException {
     noteCut();
     generation++;

@@ -3,23 +3,23 @@ package io.starling.store.log;
 import java.io.IOException;
 import java.util.UUID;
 
-/** Who is told what the log holds while it is opened. An exception ends the opening. */
+/** Receives a log's contents while it is opened. An exception aborts the opening. */
 public interface Replay {
 
   /**
-   * Forgets all that it was told: another checkpoint follows, or none.
+   * Discards everything received so far. Another checkpoint may follow.
    *
-   * @param node whose log it is
-   * @param generation of the log
+   * @param node the log's node
+   * @param generation the log's generation
    */
   void begin(UUID node, int generation);
 
-  /** Is told a frame of the checkpoint, in the order of writing. */
+  /** Receives a frame of the checkpoint, in write order. */
   void checkpoint(Frame frame) throws IOException;
 
-  /** Is told that the checkpoint was complete, or that there is none and nothing was told. */
+  /** Called after a complete checkpoint, or directly after {@code begin} if there is none. */
   void checkpointEnd();
 
-  /** Is told a record that is newer than the checkpoint, in the order of writing. */
+  /** Receives a record that is newer than the checkpoint, in write order. */
   void record(Frame frame) throws IOException;
 }

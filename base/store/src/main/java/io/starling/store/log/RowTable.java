@@ -81,7 +81,7 @@ final class RowTable {
     return rows;
   }
 
-  /** Returns the first row of a sorted table whose key is no less; the size if there is none. */
+  /** Returns the first row of a sorted table with at least this key; the size if there is none. */
   int search(long key) throws IOException {
     int low = 0;
     int high = rows;

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts the entries of a journal with AES-256-GCM (NIST SP 800-38D), each bound to its number,
- * id and time. The journal's key lies in the file {@code key}, twice, encrypted with those of the
- * store. Out of it and a salt comes another key for each time that the journal is opened (HKDF, RFC
- * 5869), so that a count does as nonce: it never comes again, even when an entry is taken back.
+ * id and time. The journal's key is stored twice in the file {@code key}, encrypted with the
+ * store's keys. Each time the journal is opened, a new key is derived from it and a salt (HKDF, RFC
+ * 5869). A counter is therefore a safe nonce: it never repeats, even if an append is rolled back.
  *
  * <pre>
  *  0  salt
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * 16  the entry with its tag of 16 bytes
  * </pre>
  *
- * <p>Threads: one at a time seals; all others may open meanwhile.
+ * <p>Threads: one at a time seals; others may decrypt concurrently.
  */
 final class Sealing {
 
@@ -45,7 +45,9 @@ final class Sealing {
   private @Nullable Salted sealer;
   private int count;
 
-  /** What was opened last: most entries that are read together were written together. */
+  /**
+   * The last decryption key, cached because entries read together were usually written together.
+   */
   private volatile @Nullable Salted opener;
 
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -56,10 +58,10 @@ final class Sealing {
   }
 
   /**
-   * Reads the key of a journal, or makes one if entries are to be encrypted.
+   * Reads a journal's key, or creates one if entries are to be encrypted.
    *
-   * @return null for a journal in clear
-   * @throws IOException also when the keys of the store cannot open it
+   * @return null for an unencrypted journal
+   * @throws IOException if the store's keys cannot decrypt it, among other causes
    */
   static @Nullable Sealing open(Disk disk, JournalKeys keys) throws IOException {
     byte[] stored = read(disk);
@@ -114,7 +116,7 @@ final class Sealing {
   /**
    * Encrypts an entry.
    *
-   * @param number that the entry will have
+   * @param number the entry's future number
    */
   byte[] seal(long number, JournalEntry entry) {
     Salted by = sealer;
@@ -139,7 +141,7 @@ final class Sealing {
   /**
    * Decrypts an entry.
    *
-   * @return null when it is not what was encrypted for this place
+   * @return null if it is corrupt, or was encrypted for another number, id or time
    */
   byte @Nullable [] open(long number, long id, long millis, ByteBuffer sealed) {
     byte[] salt = new byte[SALT_BYTES];

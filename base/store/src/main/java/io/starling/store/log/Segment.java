@@ -24,7 +24,7 @@ record Segment(long base) {
     return Names.numbered(PREFIX, base);
   }
 
-  /** Returns the segment of a file name; null when it is no segment's. */
+  /** Parses a file name; null if it is not a segment's name. */
   static @Nullable Segment of(String name) {
     long base = Names.numberOf(PREFIX, name);
     return base < 1 ? null : new Segment(base);

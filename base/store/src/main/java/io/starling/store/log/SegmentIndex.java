@@ -3,12 +3,12 @@ package io.starling.store.log;
 import java.io.IOException;
 
 /**
- * Finds the entries of one segment. Of a full one it is a file, of the open one it is in memory.
+ * Finds the entries of one segment. A full segment's index is a file; the open one's is in memory.
  */
 interface SegmentIndex {
 
   /**
-   * What is known of a segment without a look into its index.
+   * The facts about a segment that need no index lookup.
    *
    * @param base the number of its first entry
    * @param millis the latest time of an entry
@@ -16,13 +16,13 @@ interface SegmentIndex {
    */
   record Summary(long base, int count, long millis, long bytes) {
 
-    /** Returns the number behind its last entry. */
+    /** Returns the number after its last entry. */
     long end() {
       return base + count;
     }
   }
 
-  /** Returns where in the segment an entry begins. */
+  /** Returns an entry's offset in the segment. */
   long position(long number) throws IOException;
 
   /** Returns the number of an entry by its id; -1 when it is not here. */

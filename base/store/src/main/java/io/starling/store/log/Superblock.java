@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few facts that the log itself cannot hold, in a file of two slots of 4 KiB that are written
- * in turn, so that a write that is cut off spoils the older one only.
+ * Metadata that the log itself cannot hold. The file has two slots of 4 KiB that are written
+ * alternately, so a torn write damages only the older one.
  */
 final class Superblock implements Closeable {
 
@@ -23,13 +23,13 @@ final class Superblock implements Closeable {
   private static final int LENGTH = 52;
 
   /**
-   * What a slot holds.
+   * The content of a slot.
    *
-   * @param sequence counts the writes; the slot with the higher one holds
+   * @param sequence counts the writes; the slot with the higher value is current
    * @param node the identity of the node
    * @param generation counts how often the log was found damaged and cut
    * @param epoch counts how often the store was opened
-   * @param acknowledged number of a record that was on the medium, and so were all before it
+   * @param acknowledged all records up to this number were synced
    */
   record Facts(long sequence, UUID node, int generation, long epoch, long acknowledged) {}
 
@@ -61,8 +61,8 @@ final class Superblock implements Closeable {
   }
 
   /**
-   * Writes the facts, and waits until they are on the medium. After a failure, the next call
-   * rewrites the same slot in full, so the other slot stays intact.
+   * Writes and syncs the facts. After a failure, the next call rewrites the same slot in full, so
+   * the other slot stays intact.
    */
   void write(UUID node, int generation, long epoch, long acknowledged) throws IOException {
     long sequence = facts == null ? 1 : facts.sequence + 1;
@@ -73,8 +73,8 @@ final class Superblock implements Closeable {
   }
 
   /**
-   * Writes that more is acknowledged, without waiting for the medium: always into the slot that is
-   * next, so that a power cut leaves the other one.
+   * Updates {@code acknowledged} without a sync. It always writes the next slot, so that the synced
+   * slot survives a power cut.
    */
   void mention(long acknowledged) throws IOException {
     Facts last = Objects.requireNonNull(facts);
@@ -93,7 +93,8 @@ final class Superblock implements Closeable {
   }
 
   /**
-   * Brings to the medium what was read, which may have been a mention, before the other slot goes.
+   * Syncs the slot that was read, which may be an unsynced mention, before the other is
+   * overwritten.
    */
   void confirm() throws IOException {
     if (facts != null) {
