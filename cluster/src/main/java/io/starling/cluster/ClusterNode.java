@@ -34,8 +34,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's part in a cluster: links to the other nodes, over which routers tell each other their
- * routes, calls and events.
+ * Connects a node to its cluster. Its links to the other nodes carry routes, calls and events.
  *
  * <pre>{@code
  * ClusterNode cluster =
@@ -43,10 +42,10 @@ import org.jspecify.annotations.Nullable;
  * Router router = new Router(limits, ports(cluster.routes()), ...);
  * NettyTransport transport = NettyTransport.start(router, ...);
  * cluster.start(router, transport);
- * cluster.awaitMembers(news);          // then realms of this node's own
+ * cluster.awaitMembers(news);          // then this node's own realms
  * cluster.awaitRoutes(news);           // then listeners for clients
  * ...
- * cluster.leave();                     // then clients are sent away
+ * cluster.leave();                     // then disconnect the clients
  * cluster.close();                     // then the transport
  * }</pre>
  *

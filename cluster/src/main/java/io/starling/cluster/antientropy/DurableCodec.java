@@ -29,7 +29,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of messages about the durable state, as numbered fields:
+ * Encodes the messages of store replication as numbered fields:
  *
  * <pre>
  *   1 kind   1 Written, 2 Seen, 3 Compared, 4 Wanted, 5 Part, 6 Doubted, 7 Summed, 8 Held,

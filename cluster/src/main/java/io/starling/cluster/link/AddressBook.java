@@ -19,9 +19,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where other nodes may be, and when to try each address: at once when it is new, then at growing
- * intervals for ever, and not while the node that answers there is linked. Times are nanoseconds of
- * an arbitrary origin.
+ * The possible addresses of other nodes, and when to dial each. A new address is dialled at once,
+ * and then retried indefinitely with backoff, except while its node is linked. Times are
+ * nanoseconds of an arbitrary origin.
  */
 final class AddressBook {
 
@@ -39,7 +39,7 @@ final class AddressBook {
 
   private static final long EAGER = Duration.ofMinutes(1).toNanos();
 
-  /** Of two nodes that learn of each other at once, one leaves the other a moment to dial. */
+  /** When two nodes learn of each other, the one with the higher id delays its dial. */
   private static final long COURTESY = Duration.ofSeconds(1).toNanos();
 
   /** Concurrent handshakes share one thread. Too many of them would all time out together. */
@@ -91,10 +91,10 @@ final class AddressBook {
   }
 
   /**
-   * Takes up the addresses of a source, in the place of those that it gave before.
+   * Replaces the addresses of a source.
    *
-   * @param source an entry of the configuration, or what another node has told
-   * @param node who is said to be there; null when not known
+   * @param source a configured entry, or an address reported by another node
+   * @param node the node expected there; null if unknown
    */
   void found(
       String source, Collection<InetSocketAddress> addresses, @Nullable UUID node, long now) {
@@ -120,7 +120,6 @@ final class AddressBook {
     return place;
   }
 
-  /** Forgets a source. */
   void forget(String source, long now) {
     found(source, List.of(), null, now);
   }
@@ -143,7 +142,7 @@ final class AddressBook {
     return due;
   }
 
-  /** Called when nobody was reached, or there is no link with who was: it is tried again. */
+  /** Schedules a retry after an attempt that has produced no link. */
   void failed(InetSocketAddress address, long now) {
     Place place = places.get(address);
     if (place != null) {
@@ -163,7 +162,7 @@ final class AddressBook {
     return steps * (isEager ? REDIAL_EAGERLY : REDIAL_LOST).delay(place.failures, random).toNanos();
   }
 
-  /** Called when a node has said who it is. */
+  /** Records the node that has introduced itself at an address. */
   void answered(InetSocketAddress address, UUID node) {
     Place place = places.get(address);
     if (place != null) {
@@ -171,13 +170,13 @@ final class AddressBook {
     }
   }
 
-  /** Returns whether a node has ever said there who it is. */
+  /** Returns whether a node has ever introduced itself at an address. */
   boolean hasAnswered(InetSocketAddress address) {
     Place place = places.get(address);
     return place != null && place.node != null;
   }
 
-  /** The address leads to this node itself. */
+  /** Marks an address as this node's own. */
   void isOwn(InetSocketAddress address) {
     Place place = places.get(address);
     if (place != null) {
@@ -202,7 +201,7 @@ final class AddressBook {
     }
   }
 
-  /** The link to a node has ended: it is looked for, and eagerly, since it may just restart. */
+  /** Redials a node eagerly after its link has ended, because it may be restarting. */
   void unlinked(UUID node, long now) {
     linked.remove(node);
     for (Place place : places.values()) {
@@ -220,7 +219,7 @@ final class AddressBook {
     return places.values().stream().allMatch(place -> place.tried || !place.isWanted(linked));
   }
 
-  /** Returns whether all addresses of a source were tried, and nobody has ever answered there. */
+  /** Returns whether all addresses of a source were tried, and none has ever answered. */
   boolean leadsNowhere(String source) {
     return places.values().stream()
         .filter(place -> place.sources.contains(source))

@@ -10,28 +10,27 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes this one links to: one link with each, no two with one id or one name.
+ * Decides which nodes this one links to: one link per node, and no duplicate ids or names.
  *
- * <p>Two nodes may dial each other at once. Then the connection stays that the node with the lower
- * id has dialled, and both see it so. Of two nodes that cannot both stay, the one that started
- * later goes, as long as the other one is there: that takes some beats to tell from one that has
- * just restarted.
+ * <p>If two nodes dial each other at once, both keep the connection dialled by the lower id. Of two
+ * nodes with the same id or name, the one that started later is refused while the other is alive.
+ * It takes a few heartbeats to distinguish that from a restart.
  *
  * <p>Times are nanoseconds of an arbitrary origin.
  */
 final class Admission {
 
-  /** A link that is there. */
+  /** An existing link. */
   interface Present {
 
     Hello peer();
 
     Endpoint address();
 
-    /** Returns when the other node was heard last. */
+    /** Returns when the other node was last heard. */
     long heardAt();
 
-    /** Ends the link, since an older node has its place. */
+    /** Ends the link, because an older node has the same id or name. */
     void giveWay();
   }
 
@@ -41,26 +40,26 @@ final class Admission {
   private final long patience;
   private final Map<UUID, Present> links = new HashMap<>();
 
-  /** Processes that were dialled, and have said who they are. */
+  /** Processes that this node has dialled, and that have introduced themselves. */
   private final Set<UUID> dialled = new HashSet<>();
 
   /** Processes that have dialled and were admitted, but have not agreed yet. */
   private final Set<UUID> accepted = new HashSet<>();
 
-  /** When processes came first whose id or name is taken. */
+  /** When each process with a duplicate id or name was first seen. */
   private final Map<UUID, Long> rivals = new HashMap<>();
 
   /**
-   * Makes the admission of a node without links.
+   * Starts without links.
    *
-   * @param patience how long a node that is there may say nothing, in nanoseconds
+   * @param patience how long a live node may be silent, in nanoseconds
    */
   Admission(Hello self, long patience) {
     this.self = self;
     this.patience = patience;
   }
 
-  /** A node that was dialled has said who it is; null to go on, and then {@link #gone} follows. */
+  /** Checks a dialled node's introduction. Null continues, and {@link #gone} must follow. */
   @Nullable Refusal greet(Hello peer) {
     if (peer.isSameProcess(self) || isLinked(peer) || !dialled.add(peer.process())) {
       return Refusal.linked();
@@ -68,7 +67,7 @@ final class Admission {
     return null;
   }
 
-  /** A node has proven itself; null to agree, and then {@link #gone} follows. */
+  /** Checks an authenticated node. Null admits it, and {@link #gone} must follow. */
   @Nullable Refusal admit(Hello peer, Side side, Endpoint own, long now) {
     if (isLinked(peer) || isOtherBetter(peer, side)) {
       return Refusal.linked();
@@ -88,10 +87,7 @@ final class Admission {
     return present != null && present.peer().isSameProcess(peer);
   }
 
-  /**
-   * Returns whether the other one of two connections that were dialled at once is the one that
-   * stays.
-   */
+  /** Returns whether this connection loses against a simultaneous one in the other direction. */
   private boolean isOtherBetter(Hello peer, Side side) {
     boolean ownStays = self.node().id().compareTo(peer.node().id()) < 0;
     return side == Side.ACCEPTOR
@@ -99,7 +95,7 @@ final class Admission {
         : !ownStays && accepted.contains(peer.process());
   }
 
-  /** The older of two stays: when that is the peer, it is the peer that refuses. */
+  /** Refuses a younger duplicate. If the peer is the older one, it does the refusing. */
   private static @Nullable Refusal compare(Hello peer, Hello present, Endpoint address) {
     if (!peer.isYoungerThan(present)) {
       return null;
@@ -129,7 +125,7 @@ final class Admission {
   }
 
   /**
-   * Returns whether a node was heard long enough after its rival came: then it has not restarted.
+   * Returns whether a node was heard long enough after its rival appeared to rule out a restart.
    */
   private boolean isThere(Present present, Hello rival, long now) {
     if (rivals.size() >= RIVALS_MAX) {
@@ -139,17 +135,18 @@ final class Admission {
     return present.heardAt() - came > patience;
   }
 
-  /** Called when a handshake has ended, whatever came of it. */
+  /** Called when a handshake has ended, with any outcome. */
   void gone(Hello peer, Side side) {
     (side == Side.DIALER ? dialled : accepted).remove(peer.process());
   }
 
-  /** Both have agreed; false when there is a link already, and this one must end. */
+  /**
+   * Adds an agreed link. Returns false if the node is already linked; the new link must then end.
+   */
   boolean link(Present link) {
     return links.putIfAbsent(link.peer().node().id(), link) == null;
   }
 
-  /** A link has ended. */
   void unlink(Present link) {
     links.remove(link.peer().node().id(), link);
   }

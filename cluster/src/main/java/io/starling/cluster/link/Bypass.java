@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Has other nodes carry the links to members that this node cannot connect to, as long as it
- * cannot.
+ * Opens relayed links to members that this node cannot connect to, and replaces them with direct
+ * ones when possible.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
@@ -42,7 +42,7 @@ final class Bypass {
     this.detours = new Detours(self);
   }
 
-  /** Looks for members that are out of reach, and dials them by way of others. */
+  /** Dials unreachable members through other nodes, and retries the direct paths. */
   void search(long now) {
     Set<UUID> carriers =
         links.all().stream()

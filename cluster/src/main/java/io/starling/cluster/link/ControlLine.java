@@ -13,12 +13,11 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The control connection of a link. Another one can take its place, while messages go on in order:
- * each end says with an empty frame that it sends on the other one from then on, and reads that one
- * when it has read such a frame.
+ * The control connection of a link. It can be replaced without reordering messages: each end sends
+ * an empty frame before it switches its output, and switches its input when it reads one.
  *
- * <p>If no connection takes its place, the empty frames close an idle link. Its {@link
- * OnDemandLink} then relays the messages until a connection is attached again.
+ * <p>Without a replacement, the empty frames close an idle link. Its {@link OnDemandLink} then
+ * relays the messages until a connection is attached again.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
@@ -39,17 +38,17 @@ final class ControlLine implements FrameChannel.Owner {
   /** Replaces the connection's writability while messages are relayed; read by any thread. */
   private volatile @Nullable Boolean relayHasRoom;
 
-  /** The one that takes its place. */
+  /** The replacement connection, during a switch. */
   private @Nullable FrameChannel next;
 
-  /** Whether this end sends on the next one already. */
+  /** Whether this end already sends on the replacement. */
   private boolean hasGone;
 
   /**
-   * Makes the line of a link.
+   * Wraps a link's first control connection.
    *
-   * @param link gets what comes
-   * @param moved is run when another connection has taken the place
+   * @param link receives the frames
+   * @param moved runs when the connection has been replaced
    */
   ControlLine(FrameChannel connection, FrameChannel.Owner link, Runnable moved) {
     this.connection = connection;
@@ -57,7 +56,7 @@ final class ControlLine implements FrameChannel.Owner {
     this.moved = moved;
   }
 
-  /** Takes the connection over from whoever has greeted. */
+  /** Takes the connection over from the handshake. */
   void begin() {
     connection.setOwner(this);
     connection.trust();
@@ -91,12 +90,12 @@ final class ControlLine implements FrameChannel.Owner {
     return hasRoom == null ? output().isWritable() : hasRoom;
   }
 
-  /** Returns this end's host, as it is written. */
+  /** Returns the local IP address. */
   String ownHost() {
     return connection.ownHost();
   }
 
-  /** Returns who answers at the other end, when this one has dialled. */
+  /** Returns the acceptor's certificate. Only the dialer may call this. */
   Certificate acceptor() {
     if (!isDetached) {
       acceptor = acceptorOf(connection);
@@ -114,7 +113,7 @@ final class ControlLine implements FrameChannel.Owner {
         || home.isRenewal(acceptor(), acceptorOf(later));
   }
 
-  /** Returns who answers a connection that this end has dialled. */
+  /** Returns the peer's certificate on a dialled connection. */
   static Certificate acceptorOf(FrameChannel connection) {
     try {
       return LinkTls.acceptorOf(connection.tls());
@@ -130,7 +129,7 @@ final class ControlLine implements FrameChannel.Owner {
     }
   }
 
-  // No connection.
+  // Idle links.
 
   /** Lets the link close and reopen its connections from now on. */
   void setOnDemand(OnDemandLink<Octets> link) {
@@ -178,11 +177,11 @@ final class ControlLine implements FrameChannel.Owner {
     link.writable();
   }
 
-  // Another connection.
+  // Replacing the connection.
 
   /**
-   * Goes on with another connection to the same node; nothing is read there yet. Of several the
-   * newest counts: the other end has given up those before.
+   * Sets the replacement connection, without reading from it yet. The newest one wins, because the
+   * other end has abandoned the earlier ones.
    */
   void follow(FrameChannel other) {
     FrameChannel older = next;
@@ -194,13 +193,13 @@ final class ControlLine implements FrameChannel.Owner {
     }
   }
 
-  /** Sends on the other connection from now on. */
+  /** Switches the output to the replacement. */
   void moveOutput() {
     connection.send(LAST);
     hasGone = true;
   }
 
-  /** The other end sends on the other connection from now on. */
+  /** Handles an empty frame: switches the input to the replacement, or detaches. */
   private void moveInput() {
     FrameChannel other = next;
     if (other == null) {
@@ -210,7 +209,7 @@ final class ControlLine implements FrameChannel.Owner {
     FrameChannel before = connection;
     before.setOwner(new Over());
     if (hasGone) {
-      before.close(); // Both ends have gone.
+      before.close(); // Both ends have switched.
     } else {
       before.send(LAST);
     }
@@ -248,7 +247,7 @@ final class ControlLine implements FrameChannel.Owner {
     link.closed(cause);
   }
 
-  /** The next connection, until the other end sends there. */
+  /** Owns the replacement until the other end switches to it. */
   private final class Waiting implements FrameChannel.Owner {
 
     private final FrameChannel own;
@@ -281,7 +280,7 @@ final class ControlLine implements FrameChannel.Owner {
     }
   }
 
-  /** The connection that the other one has replaced. */
+  /** Ignores a replaced connection. */
   private static final class Over implements FrameChannel.Owner {
 
     @Override

@@ -37,7 +37,7 @@ final class DataConnections implements Lane.Owner {
   private final Shortcut shortcut;
   private final Reconnector reconnector;
 
-  /** Connections that this end has dialled, and that the other end has not answered yet. */
+  /** Dialled connections that the other end has not answered yet. */
   private final Map<Integer, FrameChannel> greeting = new HashMap<>();
 
   /** Connections that were handed to their loops, and have not ended. */
@@ -216,7 +216,7 @@ final class DataConnections implements Lane.Owner {
     }
   }
 
-  /** A connection that this end has dialled, until the other end is ready. */
+  /** Owns a dialled connection until the other end is ready. */
   private final class Dialled implements FrameChannel.Owner {
 
     private final int number;

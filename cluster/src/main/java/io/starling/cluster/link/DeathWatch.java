@@ -11,15 +11,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the sessions of a member are over. A member that is down may only be cut off, so it
- * has some time to come back; and a node that has lost more members than it can reach is itself the
- * one that is cut off. A member that has started anew, or was forgotten, leaves no doubt.
+ * Decides when a member's sessions are dead. A member that is down gets a grace period, because it
+ * may only be partitioned. A node that has lost more members than it can reach assumes that it is
+ * the isolated one. A member's restart or removal ends its sessions at once.
  *
  * <p>Threads: belongs to one thread.
  */
 final class DeathWatch {
 
-  /** How long a member may be down before its sessions are over. */
+  /** How long a member may be down before its sessions are dead. */
   static final long PATIENCE = Duration.ofSeconds(5).toNanos();
 
   /** Members that were lost within this time were lost together. */
@@ -35,7 +35,7 @@ final class DeathWatch {
 
     Watched(UUID process) {
       this.process = process;
-      this.isOver = true; // Until it is up: this node was told nothing of its sessions.
+      this.isOver = true; // This node knows none of its sessions until it is up.
     }
   }
 
@@ -43,9 +43,9 @@ final class DeathWatch {
   private final Consumer<UUID> mourn;
 
   /**
-   * Begins to watch.
+   * Starts without members.
    *
-   * @param mourn takes a process whose sessions are over
+   * @param mourn receives each process whose sessions are dead
    */
   DeathWatch(Consumer<UUID> mourn) {
     this.mourn = mourn;
@@ -83,7 +83,7 @@ final class DeathWatch {
     }
   }
 
-  /** Called when a member stops and ends its sessions itself: it is no loss. */
+  /** Called when a member shuts down and closes its own sessions. It does not count as lost. */
   void left(UUID member) {
     Watched leaver = members.get(member);
     if (leaver != null) {
@@ -91,7 +91,6 @@ final class DeathWatch {
     }
   }
 
-  /** Time has passed. */
   void tick(long now) {
     long up = members.values().stream().filter(member -> member.isUp).count();
     for (Watched member : members.values()) {

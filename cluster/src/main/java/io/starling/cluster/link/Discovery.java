@@ -19,9 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for other nodes, for ever: the names of the configuration and those that nodes tell each
- * other are looked up again and again, and what they lead to is tried as the {@link AddressBook}
- * says.
+ * Discovers other nodes continuously. It periodically resolves the configured names and those that
+ * other nodes report, and dials the addresses when the {@link AddressBook} says so.
  *
  * <p>Threads: confined to the cluster's event loop. Times are nanoseconds of an arbitrary origin.
  */
@@ -31,10 +30,10 @@ final class Discovery {
 
   private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(30);
 
-  /** A name that is not known may be so in a moment, when all nodes start at once. */
+  /** An unknown name may resolve soon, if all nodes are starting together. */
   private static final Duration LOOK_UP_AGAIN = Duration.ofSeconds(1);
 
-  /** How long that is likely. */
+  /** How long the short retry interval applies. */
   private static final long EAGER = Duration.ofMinutes(1).toNanos();
 
   private static final class Entry {
@@ -76,11 +75,11 @@ final class Discovery {
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
   /**
-   * Makes a search for nothing.
+   * Starts without names.
    *
-   * @param names looks a name up
+   * @param names resolves a name
    * @param executor the cluster's event loop
-   * @param dial tries an address, of which the book is told
+   * @param dial dials an address, and reports the outcome to the book
    */
   Discovery(
       AddressBook book,
@@ -96,15 +95,15 @@ final class Discovery {
   }
 
   /**
-   * Looks for what a name leads to from now on.
+   * Adds a name to resolve and dial.
    *
-   * @param node who is said to be there; null when not known
+   * @param node the node expected there; null if unknown
    */
   void add(String name, @Nullable UUID node, long now) {
     entries.putIfAbsent(name, new Entry(node, now, random));
   }
 
-  /** Does not look for a node any more, unless the configuration names it. */
+  /** Stops looking for a node, unless the configuration names it. */
   void forget(UUID node, long now) {
     entries
         .entrySet()
@@ -123,7 +122,7 @@ final class Discovery {
     entries.values().stream().filter(entry -> !entry.known).forEach(entry -> entry.next = now);
   }
 
-  /** Asks for names whose time has come, and dials. */
+  /** Resolves the names and dials the addresses that are due. */
   void tick(long now) {
     entries.forEach(
         (name, entry) -> {
@@ -165,7 +164,7 @@ final class Discovery {
                 executor);
   }
 
-  /** Returns whether all names were looked up, and all that they lead to was tried. */
+  /** Returns whether all names were looked up, and all their addresses tried. */
   boolean isSettled() {
     return entries.values().stream().allMatch(entry -> entry.answered) && book.isSettled();
   }
@@ -181,7 +180,7 @@ final class Discovery {
     return book.hasOthers() || entries.values().stream().anyMatch(entry -> !entry.known);
   }
 
-  /** Returns the names of the configuration at whose addresses nobody has ever answered. */
+  /** Returns the configured names whose addresses have never answered. */
   List<String> leadNowhere() {
     List<String> nowhere = new ArrayList<>();
     entries.forEach(
@@ -193,7 +192,7 @@ final class Discovery {
     return nowhere;
   }
 
-  /** Returns the names that are not known now. */
+  /** Returns the names whose last look-up has failed. */
   List<String> unknown() {
     List<String> unknown = new ArrayList<>();
     entries.forEach(

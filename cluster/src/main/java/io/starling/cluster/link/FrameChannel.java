@@ -22,20 +22,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection on the cluster's own thread: TLS, and frames in it. Each connection between nodes
- * begins as one; those for calls and events move on to a loop of the router.
+ * A framed TLS connection on the cluster's thread. Every connection between nodes starts as one.
+ * Data connections then move to a router loop.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
 final class FrameChannel extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = LoggerFactory.getLogger(FrameChannel.class);
 
-  /** Until both ends have proven themselves, no frame is longer. */
+  /** The maximum frame length until both ends are authenticated. */
   static final int GREETING_MAX = 16 << 10;
 
-  /** What a connection is for; it may change while it is open. */
+  /** Handles a connection's events. The owner can change while it is open. */
   interface Owner {
 
     /** TCP is established. */
@@ -44,16 +44,16 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     /** TLS is established. */
     void opened();
 
-    /** A frame came; throws a {@code WireViolation} when it is not what belongs here. */
+    /** Handles a frame; throws a {@code WireViolation} for an unexpected one. */
     void frame(ByteBuf in, int index, int length);
 
-    /** The network takes more again. */
+    /** The channel is writable again. */
     default void writable() {}
 
     /**
-     * Called when the connection has ended, or failed before it was established; called once.
+     * Called once, when the connection has ended or failed to open.
      *
-     * @param cause null when one of the ends has just closed it
+     * @param cause null if one end has simply closed it
      */
     void closed(@Nullable Throwable cause);
   }
@@ -63,7 +63,7 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
   private Owner owner;
   private boolean closed;
 
-  /** Takes charge of a channel, which is registered or will be. */
+  /** Wraps a channel, which may be registered later. */
   FrameChannel(Channel channel, ChannelHandler tls, Owner owner) {
     this.channel = channel;
     this.owner = owner;
@@ -71,19 +71,19 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     channel.pipeline().addLast(tls, this);
   }
 
-  /** Tells somebody else of what comes, with the next frame. */
+  /** Changes the owner, starting with the next frame. */
   void setOwner(Owner next) {
     owner = next;
   }
 
-  /** Both ends have proven themselves: control messages may be long. */
+  /** Raises the frame limit, once both ends are authenticated. */
   void trust() {
     frames.setLengthMax(ControlCodec.LENGTH_MAX);
   }
 
-  /** Returns the encryption, once it is established. */
+  /** Returns the end-to-end TLS handler, once TLS is established. */
   SslHandler tls() {
-    SslHandler innermost = null; // There is another one when a third node carries the connection.
+    SslHandler innermost = null; // A relayed connection also has an outer one.
     for (Map.Entry<String, ChannelHandler> handler : channel.pipeline()) {
       innermost = handler.getValue() instanceof SslHandler tls ? tls : innermost;
     }
@@ -94,12 +94,11 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     return channel;
   }
 
-  /** Returns the other end. */
   InetSocketAddress remote() {
     return (InetSocketAddress) channel.remoteAddress();
   }
 
-  /** Returns this end's host, as it is written. */
+  /** Returns the local IP address. */
   String ownHost() {
     return ((InetSocketAddress) channel.localAddress()).getAddress().getHostAddress();
   }
@@ -143,12 +142,12 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     channel.config().setAutoRead(true);
   }
 
-  /** Closes the connection behind what was sent. */
+  /** Closes the connection after the frames already sent. */
   void close() {
     channel.close();
   }
 
-  /** Closes the connection because of something; nobody else is told of it then. */
+  /** Closes the connection. The owner gets this cause, and no second notification. */
   void fail(Throwable cause) {
     end(cause);
     channel.close();
@@ -162,7 +161,7 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Leaves the connection to somebody who takes bytes. */
+  /** Hands the connection to a handler of raw bytes. */
   void giveTo(ChannelHandler next) {
     closed = true;
     frames.release();
@@ -170,10 +169,10 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Moves the connection to another event loop, where somebody else goes on with it. Nothing may
-   * come until the other end has been told that it may send.
+   * Moves the connection to another event loop and handler. The other end must not send until it is
+   * told to.
    *
-   * @param then is run there
+   * @param then runs on the new loop
    */
   void moveTo(EventLoop loop, ChannelHandler next, Runnable then) {
     closed = true;

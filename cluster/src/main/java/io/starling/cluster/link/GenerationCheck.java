@@ -45,7 +45,7 @@ final class GenerationCheck {
   /**
    * Saves the shared generation, before the link carries any data.
    *
-   * @param introduced what this node has told the peer. Another link may have outdated it
+   * @param introduced this node's introduction to the peer. Another link may have outdated it
    * @return false if the handshake must be repeated
    */
   boolean confirm(Hello introduced, Hello peer) {

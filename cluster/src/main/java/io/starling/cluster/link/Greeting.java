@@ -6,59 +6,58 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What two nodes say to each other until they are linked. */
+/** The messages that two nodes exchange before they are linked. */
 sealed interface Greeting {
 
   /**
-   * Who the sender claims to be.
+   * The sender's claimed identity.
    *
    * @param nonce random bytes, different for each connection
    */
   record Introduced(Hello hello, Octets nonce) implements Greeting {}
 
   /**
-   * That the sender knows the secret.
+   * Proves that the sender knows the secret.
    *
-   * @param proofs one for each secret that it has; of the acceptor the one that matched
+   * @param proofs one for each of the dialer's secrets; the acceptor proves only the matching one
    */
   record Proven(List<Octets> proofs) implements Greeting {
 
-    /** Makes an immutable copy. */
     public Proven {
       proofs = List.copyOf(proofs);
     }
   }
 
   /**
-   * That the sender agrees to the link.
+   * The sender agrees to the link.
    *
-   * @param ticket what data connections show to belong to the link; empty from the dialer, which
-   *     opens them
-   * @param last what the sender got on the last link between the same two processes, or null
-   * @param carrier the name of the node that carries the link; null when there is none in between,
-   *     and from the acceptor, which does not know
+   * @param ticket authenticates the link's data connections; empty from the dialer, which opens
+   *     them
+   * @param last what the sender received on the last link between the same two processes, or null
+   * @param carrier the name of the relaying node; null for a direct link, and from the acceptor,
+   *     which does not know it
    * @param ids the sender's ids, which a request can need before the control connection brings them
    */
   record Agreed(Octets ticket, @Nullable Tally last, @Nullable String carrier, @Nullable Ids ids)
       implements Greeting {}
 
-  /** That the receiver is refused. */
+  /** The sender refuses the link. */
   record Refused(Refusal refusal) implements Greeting {}
 
   /**
-   * The first and only greeting on a data connection, from who dialled.
+   * The dialer's only greeting on a data connection.
    *
    * @param ticket from {@link Agreed}
-   * @param number which of the link's data connections this is, from 0
+   * @param number the connection's index within the link, from 0
    */
   record LaneOpened(Octets ticket, int number) implements Greeting {}
 
   /**
-   * The first greeting on a connection that is to lead to a third node: what follows is carried
-   * there as soon as the receiver has answered with {@link Ready}.
+   * Requests a tunnel, as the first greeting on a connection. The receiver answers with {@link
+   * Ready}, and forwards all further bytes.
    *
-   * @param pass shows that the sender is linked to the receiver
-   * @param node the third node
+   * @param pass proves that the sender is linked to the receiver
+   * @param node the tunnel's destination
    */
   record TunnelWanted(Octets pass, UUID node) implements Greeting {}
 
@@ -70,16 +69,16 @@ sealed interface Greeting {
   record LinkWanted(long link) implements Greeting {}
 
   /**
-   * That the sender can take what the other one sends: on a data connection from the acceptor, on
-   * the control connection from the dialer, when all data connections are there.
+   * The sender is ready to receive. The acceptor sends it on each data connection, and the dialer
+   * on the control connection, once all data connections are open.
    */
   record Ready() implements Greeting {}
 
   /**
-   * What came over a link that has ended.
+   * The event count of a link that has ended.
    *
    * @param link the link's number
-   * @param events the events that the teller received on it
+   * @param events the events that the sender received on it
    */
   record Tally(long link, long events) {}
 }

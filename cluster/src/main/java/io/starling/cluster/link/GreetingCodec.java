@@ -27,9 +27,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Greetings as bytes: a type and numbered fields, without the length that stands in front of them.
- * Fields that this version does not know are skipped. Whatever was received, all that is wrong is a
- * {@link WireViolation}.
+ * Encodes a greeting as a type and numbered fields, without the length prefix. Unknown fields are
+ * skipped. Any malformed input causes a {@link WireViolation}.
  */
 final class GreetingCodec {
 
@@ -299,7 +298,7 @@ final class GreetingCodec {
     return new TunnelWanted(pass, node);
   }
 
-  /** What strangers say may end up in logs and tables: one line, and not a long one. */
+  /** Reads one short line, because unauthenticated text can end up in logs and tables. */
   private static String text(FieldReader in) {
     String text = in.text();
     if (text.length() > TEXT_MAX || text.chars().anyMatch(Character::isISOControl)) {

@@ -22,31 +22,31 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of the handshake on a control connection: who the other node is, and that both know the
- * same secret.
+ * One end of the handshake on a control connection: it identifies the peer, and proves that both
+ * know the same secret.
  *
  * <pre>
  *   dialer                              acceptor
  *   Introduced -----------------------> compares clusters and versions
  *              &lt;----------------------- Introduced
- *   Proven     -----------------------> knows now that the dialer knows a secret
+ *   Proven     -----------------------> verifies the dialer's proof
  *              &lt;----------------------- Proven, Agreed
  *   Agreed     ----------------------->
  * </pre>
  *
- * <p>A proof is an HMAC with the secret over all that both have introduced themselves with, and
- * over octets that only the two ends of this TLS connection have ({@code tls-exporter}): who is in
- * between has a connection with each of them, and can relay neither's proof. The acceptor proves
- * itself second, so that who only connects learns nothing to try secrets on.
+ * <p>A proof is an HMAC, keyed with the secret, over both introductions and the connection's
+ * channel binding ({@code tls-exporter}). A man in the middle has two TLS connections, so it cannot
+ * relay a proof. The acceptor proves itself second, so that merely connecting yields nothing for
+ * offline guessing.
  *
- * <p>In the place of any message but the first two there may be {@link Refused}.
+ * <p>{@link Refused} can replace any message except the first two.
  */
 final class Handshake {
 
-  /** Where certificates alone prove who is who. */
+  /** Used if only certificates authenticate the nodes. */
   private static final List<byte[]> NO_SECRET = List.of(new byte[32]);
 
-  /** Who has dialled. */
+  /** Which end of a connection a node is. */
   enum Side {
     DIALER("starling cluster: dialer"),
     ACCEPTOR("starling cluster: acceptor");
@@ -62,25 +62,25 @@ final class Handshake {
     }
   }
 
-  /** What the node decides about the other one. */
+  /** This node's decisions about the peer. */
   interface Judge {
 
-    /** Returns why not to go on with a node that was dialled; null to go on. */
+    /** Returns why to stop after a dialled node's introduction; null to continue. */
     @Nullable Refusal greet(Hello peer);
 
-    /** Returns why not to link to a node that has proven itself; null to link. */
+    /** Returns why to refuse an authenticated node; null to link. */
     @Nullable Refusal admit(Hello peer);
 
-    /** Returns what this node says when it agrees to a link. */
+    /** Returns this node's terms for the link. */
     Agreed terms(Hello peer);
   }
 
   /**
-   * What a handshake knows of its connection.
+   * The handshake's connection.
    *
    * @param side which end this is
-   * @param host where the other end is
-   * @param exporter the octets that both ends of the connection have
+   * @param host the peer's host
+   * @param exporter the TLS exporter value, which both ends share
    * @param nonce random bytes
    */
   record Connection(Side side, String host, Octets exporter, Octets nonce) {}
@@ -89,17 +89,17 @@ final class Handshake {
   sealed interface Outcome {
 
     /**
-     * Both agree.
+     * Both nodes agree.
      *
      * @param number the link's number, the same at both ends
      */
     record Linked(Hello peer, long number, Agreed own, Agreed theirs) implements Outcome {}
 
     /**
-     * One of them does not; the text is for this node's log.
+     * One node refuses. The text is for this node's log.
      *
-     * @param peer who the other one says that it is; null when it has not even said that
-     * @param concernsSelf whether it is this node that cannot stay as it is
+     * @param peer the peer's claimed identity; null if it has not introduced itself
+     * @param concernsSelf whether this node is the one that is refused
      */
     record Ended(Refusal refusal, @Nullable Hello peer, boolean concernsSelf) implements Outcome {}
   }
@@ -119,7 +119,7 @@ final class Handshake {
   private @Nullable Outcome outcome;
 
   /**
-   * Makes one end; {@link #begin} follows.
+   * Creates one end; {@link #begin} follows.
    *
    * @param out sends a greeting
    */
@@ -132,7 +132,7 @@ final class Handshake {
     this.out = out;
   }
 
-  /** The connection is there: the dialer introduces itself. */
+  /** Starts the handshake. The dialer sends its introduction. */
   void begin() {
     ownIntroduction = GreetingCodec.write(new Introduced(self, connection.nonce()));
     if (connection.side() == Side.DIALER) {
@@ -140,20 +140,20 @@ final class Handshake {
     }
   }
 
-  /** Returns who the other end says that it is; null until it has. */
+  /** Returns the peer's claimed identity; null until it has introduced itself. */
   @Nullable Hello peer() {
     return peer;
   }
 
-  /** Returns how it has ended; null while it goes on. */
+  /** Returns null while the handshake is running. */
   @Nullable Outcome outcome() {
     return outcome;
   }
 
   /**
-   * Takes what the other end says.
+   * Handles a greeting from the peer.
    *
-   * @throws WireViolation when that is not what belongs here
+   * @throws WireViolation if it is malformed or out of order
    */
   void take(byte[] greeting) {
     Greeting read = GreetingCodec.read(greeting);
@@ -174,7 +174,7 @@ final class Handshake {
     }
   }
 
-  /** Who has proven nothing may only say that there is nothing to talk about. */
+  /** An unauthenticated peer may refuse only for a wrong secret, or for a harmless reason. */
   private void refused(Hello hello, Refusal refusal) {
     if (!proven && refusal.reason() != Reason.SECRET && !refusal.reason().isQuiet()) {
       throw new WireViolation("received a refusal before the peer was authenticated");
@@ -207,7 +207,7 @@ final class Handshake {
     }
   }
 
-  /** Both ends see the same, so neither needs to tell the other. */
+  /** Both ends reach the same result, so no refusal is sent. */
   private @Nullable Refusal compare(Hello hello) {
     if (!self.versions().meet(hello.versions())) {
       return Refusal.noCommonVersion(hello, self);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeartbeatMonitor {
 
-  /** A clock that is further off makes changes win that should not. */
+  /** A larger offset lets the wrong one of two concurrent changes win. */
   private static final long CLOCK_OFF_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
   /** The first measurements include the delays of a node that is still starting. */
@@ -25,7 +25,7 @@ final class HeartbeatMonitor {
   private long samples;
   private long clockOffset;
 
-  /** It stays the same as long as the clock is off, so that it is said once. */
+  /** Unchanged while the clock is off, so that it is logged only once. */
   private @Nullable String clockWarning;
 
   /** Returns the next heartbeat to send. */
@@ -33,7 +33,7 @@ final class HeartbeatMonitor {
     return new Heartbeat(now, lastSent, came ? now - lastCame : -1, clockMillis, sessions, isReply);
   }
 
-  /** A heartbeat came. */
+  /** Handles a heartbeat that came directly. */
   void take(Heartbeat heartbeat, long now, long clockMillis) {
     remember(heartbeat, now);
     if (heartbeat.heldNanos() >= 0) {
@@ -87,12 +87,12 @@ final class HeartbeatMonitor {
     }
   }
 
-  /** Returns what is wrong with the other node's clock, behind "the clock of" its name; or null. */
+  /** Returns the warning text that follows "the clock of NAME", or null. */
   @Nullable String clockWarning() {
     return clockWarning;
   }
 
-  /** Returns how long an answer takes, in nanoseconds; 0 when not known. */
+  /** Returns the latest round-trip time; 0 if unknown. */
   long roundTripNanos() {
     return roundTrip;
   }

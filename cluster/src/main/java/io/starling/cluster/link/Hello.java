@@ -8,16 +8,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of itself before anything is proven.
+ * A node's introduction, sent before it is authenticated.
  *
- * @param versions the versions of the protocol that it speaks
+ * @param versions its protocol versions
  * @param cluster the name of its cluster
- * @param node who it is
- * @param process different in each process, so that a copied identity shows
+ * @param node its identity
+ * @param process unique to each process, which reveals a copied identity
  * @param startedMillis when it started, in milliseconds since 1970
  * @param loops the number of its router's loops
- * @param advertised where it wants to be reached, or null for where its connections come from
- * @param port the port that it listens on for others
+ * @param advertised its advertised address; null to use the source of its connections
+ * @param port the port of its cluster listener
  * @param generation the origin of its data
  */
 record Hello(
@@ -31,7 +31,7 @@ record Hello(
     int port,
     Generation generation) {
 
-  /** The most data connections between two nodes. */
+  /** The maximum number of data connections per link. */
   private static final int LANES_MAX = 8;
 
   /**
@@ -42,7 +42,7 @@ record Hello(
    */
   record Versions(int min, int max) {
 
-    /** What this program speaks. */
+    /** The versions of this build. */
     static final Versions OURS = new Versions(12, Capability.CURRENT_PROTOCOL);
 
     boolean has(Capability capability) {
@@ -54,7 +54,7 @@ record Hello(
       return min <= other.max && other.min <= max;
     }
 
-    /** Returns the numbers, for people. */
+    /** Formats the range for messages. */
     String range() {
       return min == max ? Integer.toString(min) : min + " to " + max;
     }
@@ -65,7 +65,7 @@ record Hello(
     }
   }
 
-  /** Returns the same node, which says where it is reached: its connections come from elsewhere. */
+  /** Returns a copy that advertises an address, for a connection through a tunnel. */
   Hello reachedAt(Endpoint address) {
     return new Hello(
         versions, cluster, node, process, startedMillis, loops, address, port, generation);
@@ -77,24 +77,21 @@ record Hello(
         versions, cluster, node, process, startedMillis, loops, advertised, port, other);
   }
 
-  /** Returns where the node is reached, when its connection comes from a host. */
+  /** Returns the node's address, given the source host of its connection. */
   Endpoint address(String host) {
     return advertised != null ? advertised : new Endpoint(host, port);
   }
 
-  /**
-   * Returns whether two nodes are one: their identity was copied, or one is an earlier start of it.
-   */
+  /** Returns whether the ids are equal, as for a copied identity or an earlier start. */
   boolean isSameNode(Hello other) {
     return node.id().equals(other.node.id());
   }
 
-  /** Returns whether this is the very same process. */
   boolean isSameProcess(Hello other) {
     return process.equals(other.process);
   }
 
-  /** Of two that cannot both stay, the one that started later has to go; all nodes agree. */
+  /** Of two conflicting nodes, the younger one is refused. All nodes compute the same order. */
   boolean isYoungerThan(Hello other) {
     return startedMillis == other.startedMillis
         ? process.compareTo(other.process) > 0

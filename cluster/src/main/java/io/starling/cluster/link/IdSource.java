@@ -10,12 +10,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the ids of this node are made with: the key that all nodes share, and the tag that no other
- * node has. Both are drawn when the node starts, and can change until its router asks for them,
- * which it does when it has something to give an id to.
+ * The inputs of this node's ids: a key that all nodes share, and a tag that is unique to this node.
+ * Both are random at the start, and can change until the router needs them for its first id.
  *
- * <p>Of two keys the one wins that is in use somewhere, and else the one of the lower node id: so
- * all nodes without clients end with the same one, in whatever order they meet.
+ * <p>A key that is in use wins over an unused one. Otherwise the key from the lower node id wins.
+ * All nodes without clients therefore converge on one key, in whatever order they meet.
  *
  * <p>Threads: safe for all.
  */
@@ -33,13 +32,13 @@ public final class IdSource {
   private int drawn;
   private @Nullable Supplier<byte[]> kept;
 
-  /** The tag from the moment when the router has asked for it, and -1 before. */
+  /** The tag once the router has requested it; -1 before. */
   private volatile int tag = -1;
 
   private volatile int version;
 
   /**
-   * Draws a key and a tag.
+   * Generates a key and a tag.
    *
    * @param random unpredictable
    */
@@ -52,12 +51,12 @@ public final class IdSource {
     drawn = random.nextInt(RemoteRoutes.TAGS);
   }
 
-  /** Makes the key the one that all nodes keep, unless others use another one already. */
+  /** Uses the stored key, unless other nodes already use a different one. */
   public synchronized void keepTo(Supplier<byte[]> newKept) {
     kept = newKept;
   }
 
-  /** Returns the key for the router, which then stays, or no bytes if it is not known yet. */
+  /** Returns the key for the router and fixes it, or returns no bytes if it is not known yet. */
   public synchronized byte[] key() {
     if (!keyAsked) {
       if (!keyInUse && kept != null) {
@@ -79,7 +78,7 @@ public final class IdSource {
     return unusedKey.bytes();
   }
 
-  /** Returns the tag for the router, which does not change any more. */
+  /** Returns the tag for the router, and fixes it. */
   public int tag() {
     int present = tag;
     return present >= 0 ? present : keepTag();
@@ -93,18 +92,18 @@ public final class IdSource {
     return drawn;
   }
 
-  /** Rises whenever there is something new to tell. */
+  /** Increases whenever the state must be sent again. */
   int version() {
     return version;
   }
 
-  /** Returns what is told to the other nodes. */
+  /** Returns the state to send to other nodes. */
   synchronized Ids told() {
     return new Ids(origin, key, keyInUse, drawn, tag >= 0);
   }
 
   /**
-   * Takes up what another node has told.
+   * Adopts another node's key if it wins, and resolves a tag collision.
    *
    * @param taken the tags of all other nodes
    */
@@ -142,7 +141,9 @@ public final class IdSource {
             : theirs.keyInUse());
   }
 
-  /** Returns whether another node keeps another key: both had clients before they met. */
+  /**
+   * Returns whether another node uses a different key, because both had clients before they met.
+   */
   synchronized boolean isAtOddsWith(Ids theirs) {
     return keyAsked && theirs.keyInUse() && !isShared(theirs);
   }

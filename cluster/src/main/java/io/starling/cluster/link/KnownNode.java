@@ -12,18 +12,18 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node remembers of another one, whether there is a link or not.
+ * This node's record of another node, with or without a link.
  *
- * <p>Threads: confined to the cluster's event loop, but for the counts.
+ * <p>Threads: confined to the cluster's event loop, except for the counts.
  */
 final class KnownNode {
 
   /**
-   * What went over the last link to a process, as this end has counted it.
+   * This end's event counts for the last link to a process.
    *
    * @param sentBefore the events that were sent to the node before that link, or are already
-   *     counted as lost; the others are counted when the next link begins, since a loop may send
-   *     before it hears of the end
+   *     counted as lost. The rest is counted when the next link begins, because a loop can still
+   *     send before it learns that the link has ended
    */
   private record LastLink(UUID process, long number, long sentBefore, long received) {}
 
@@ -40,7 +40,6 @@ final class KnownNode {
   private @Nullable LastLink last;
   private @Nullable NodeLink link;
 
-  /** Makes a node that another one has told of, or that has just introduced itself. */
   KnownNode(UUID id, String name, Endpoint address, Counts counts) {
     this.id = id;
     this.name = name;
@@ -64,24 +63,22 @@ final class KnownNode {
     return link;
   }
 
-  /** Another node has told of it. */
+  /** Records that another node has reported this one. */
   void heardOf(long nowMillis) {
     toldMillis = nowMillis;
   }
 
-  /** Returns when there was last a sign of it, in milliseconds since 1970. */
+  /** Returns when it was last heard or reported, in milliseconds since 1970. */
   long lastMillis() {
     return Math.max(heardMillis, toldMillis);
   }
 
-  /**
-   * Returns whether a node that is here has this one's name or address, which it cannot have then.
-   */
+  /** Returns whether a linked node has taken this one's name or address. */
   boolean isReplacedBy(KnownNode here) {
     return here.name.equals(name) || here.address.equals(address);
   }
 
-  /** Returns what this end got on the last link to the same process; null when there was none. */
+  /** Returns what this end received on the last link to a process; null if there was none. */
   @Nullable Tally tally(UUID process) {
     LastLink known = last;
     return known != null && known.process.equals(process)
@@ -89,7 +86,7 @@ final class KnownNode {
         : null;
   }
 
-  /** Called when a link begins; what the other end did not get on the last one is lost. */
+  /** Called when a link begins. Counts the last link's undelivered events as lost. */
   void linked(NodeLink now, Endpoint where, @Nullable Tally theirs) {
     Hello peer = now.peer();
     link = now;
@@ -107,7 +104,7 @@ final class KnownNode {
     last = null;
   }
 
-  /** Called when the link has ended, and all that came on it was handled. */
+  /** Called when the link has ended, and all its input was handled. */
   void unlinked(NodeLink ended, long nowMillis) {
     if (link == ended) {
       link = null;
@@ -121,15 +118,15 @@ final class KnownNode {
     }
   }
 
-  /** Returns how it is told to other nodes. */
+  /** Returns the entry to send to other nodes. */
   Peer told() {
     return new Peer(name, id, start, List.of(address.toString()));
   }
 
   /**
-   * Returns how it is shown to people.
+   * Returns the node's status.
    *
-   * @param refused why there is no link, when one of the two refuses the other
+   * @param refused why one node refuses the other, if so
    */
   Member picture(@Nullable String refused, long nowMillis, long nowNanos) {
     NodeLink present = link;

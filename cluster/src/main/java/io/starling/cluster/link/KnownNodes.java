@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All other nodes that this one has heard of, until they have been away for a day, or another one
- * has come in their place.
+ * All other nodes that this one knows of. An entry expires after a day offline, or when another
+ * node replaces it.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
@@ -31,23 +31,23 @@ final class KnownNodes {
   private final Consumer<UUID> forgotten;
 
   /**
-   * Knows nobody yet.
+   * Starts empty.
    *
-   * @param counts makes the counts of a node
-   * @param forgotten is told which node is not remembered any more
+   * @param counts creates the counters of a node
+   * @param forgotten receives each node that is removed
    */
   KnownNodes(Supplier<Counts> counts, Consumer<UUID> forgotten) {
     this.counts = counts;
     this.forgotten = forgotten;
   }
 
-  /** Returns a node whose identity is proven. */
+  /** Returns the record of an authenticated node, and adds it if needed. */
   KnownNode introduced(Hello peer, Endpoint address) {
     return nodes.computeIfAbsent(
         peer.node().id(), id -> new KnownNode(id, peer.node().name(), address, counts.get()));
   }
 
-  /** Another node has told of one; null when it tells of too many. */
+  /** Records a node that another has reported. Returns null if the table is full. */
   @Nullable KnownNode told(Peer peer, Endpoint address, long nowMillis) {
     KnownNode known = nodes.get(peer.id());
     if (known == null && nodes.size() < NODES_MAX) {
@@ -62,17 +62,17 @@ final class KnownNodes {
     return nodes.get(id);
   }
 
-  /** Returns whether one of them is at an address, or was there last. */
+  /** Returns whether an address is the last known address of a node. */
   boolean isAt(Endpoint address) {
     return nodes.values().stream().anyMatch(node -> node.address().equals(address));
   }
 
-  /** Returns whether one of them is on a host, or was there last. */
+  /** Returns whether a host is the last known host of a node. */
   boolean isOn(String host) {
     return nodes.values().stream().anyMatch(node -> node.address().host().equals(host));
   }
 
-  /** Forgets who has been away for long, or whose name or address a node that is here has now. */
+  /** Removes expired nodes, and those whose name or address a linked node has taken. */
   void expire(long nowMillis) {
     List<KnownNode> here = nodes.values().stream().filter(node -> node.link() != null).toList();
     nodes
@@ -90,7 +90,7 @@ final class KnownNodes {
             });
   }
 
-  /** Forgets a node that is not linked. */
+  /** Removes a node, unless it is linked. */
   void forget(UUID node) {
     KnownNode gone = nodes.get(node);
     if (gone != null && gone.link() == null) {
@@ -99,7 +99,7 @@ final class KnownNodes {
     }
   }
 
-  /** Returns those that are linked, for others. */
+  /** Returns the linked nodes, to be sent to other nodes. */
   List<Peer> linked() {
     return nodes.values().stream()
         .filter(node -> node.link() != null)
@@ -108,9 +108,9 @@ final class KnownNodes {
   }
 
   /**
-   * Returns all of them, for people.
+   * Returns the status of each node.
    *
-   * @param complaints why there is no link, by address; those that belong to a node are taken out
+   * @param complaints refusals by address; those of known nodes are removed from the map
    */
   List<Member> pictures(Map<Endpoint, String> complaints, long nowMillis, long nowNanos) {
     List<Member> members = new ArrayList<>();

@@ -6,7 +6,7 @@ import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.Octets;
 import java.util.List;
 
-/** A link, for those who send from other threads. */
+/** Lets other threads send on a link. */
 record LinkLine(EventLoop eventLoop, NodeLink link) implements Line {
 
   @Override

@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is wrong between this node and others: counted each time, and said once in the log for each
- * host, so that nobody fills it by connecting. What concerns nodes is kept for the status as long
- * as it goes on.
+ * Records refused connections. Each is counted, but a problem is logged only once per host, so that
+ * connecting cannot flood the log. A node's problem stays in the status while it recurs.
  *
  * <p>Times are nanoseconds of an arbitrary origin.
  */
@@ -37,7 +36,7 @@ final class LinkProblems {
   private final Cache<String, String> said = textsFor(SAID_AGAIN);
   private final Cache<Endpoint, String> shown = textsFor(SHOWN);
 
-  /** The time of the latest question or complaint, by which texts are forgotten. */
+  /** The caches' clock: the time of the latest call. */
   private long now;
 
   LinkProblems(Counts counts) {
@@ -54,10 +53,10 @@ final class LinkProblems {
   }
 
   /**
-   * Called when a connection came to nothing.
+   * Records a connection that has produced no link.
    *
-   * @param host the other end's, as it is told apart from others
-   * @param node where the node is that this concerns; null for a stranger
+   * @param host the peer's host, by which log entries are deduplicated
+   * @param node the address of the node concerned; null for an unknown peer
    */
   void refused(String host, @Nullable Endpoint node, Refusal refusal, long now) {
     ClusterCounter counter = refusal.reason().counter();
@@ -77,13 +76,13 @@ final class LinkProblems {
     LOG.atWarn().addKeyValue("address", host).log(refusal.text());
   }
 
-  /** Called when there is a link with the node at an address: what was wrong is not any more. */
+  /** Clears the problem of an address that now has a link. */
   void settled(Endpoint node) {
     shown.invalidate(node);
     said.invalidate(node.host());
   }
 
-  /** Returns what is wrong with nodes now, by where they are. */
+  /** Returns the current problems by node address. */
   Map<Endpoint, String> shown(long now) {
     this.now = now;
     return new HashMap<>(shown.asMap());

@@ -7,15 +7,15 @@ import io.starling.wamp.auth.Hashes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the two ends have agreed upon.
+ * The result of a link's handshake.
  *
  * @param side which end this is
  * @param number the link's number, the same at both ends
- * @param ticket what data connections show
+ * @param ticket authenticates the data connections
  * @param lanes the number of data connections
- * @param address where the other node is reached
- * @param way how this node has connected to it, or seen its connection come
- * @param carrier the name of the node that carries the link; null when there is none in between
+ * @param address the other node's cluster address
+ * @param way the path that this node dialled, or the source of the accepted connection
+ * @param carrier the name of the relaying node; null for a direct link
  */
 record LinkTerms(
     Hello peer,
@@ -27,9 +27,7 @@ record LinkTerms(
     NodePath way,
     @Nullable String carrier) {
 
-  /**
-   * Returns what shows the other node that a connection to a third one is asked for by this one.
-   */
+  /** Returns the token that authenticates this node's tunnel requests to the other node. */
   Octets pass() {
     return Octets.of(Hashes.sha256().digest(ticket.bytes()));
   }

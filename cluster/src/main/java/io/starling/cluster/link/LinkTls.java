@@ -41,18 +41,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The encryption of connections between nodes: always TLS 1.3.
+ * Encrypts the connections between nodes, always with TLS 1.3.
  *
- * <p>Data connections use BoringSSL where it is there, which takes half the time. It has no
- * exporter, which control connections need to prove who is at the other end. So the dialer says in
- * front, by the name of the server that it asks for, what a connection is to become.
+ * <p>Data connections use BoringSSL if available, which takes half the time. It lacks the TLS
+ * exporter that control connections need for authentication. The dialer therefore announces a
+ * connection's purpose by its server name (SNI).
  *
- * <p>With certificates of an authority both ends show theirs. Otherwise a node makes one for
- * itself, which says nothing of who it is: that is what the {@link Handshake} proves, bound to the
- * very connection.
+ * <p>With a CA, both ends present certificates. Otherwise each node has a self-signed certificate,
+ * which proves no identity. The {@link Handshake} proves that, bound to the connection.
  *
- * <p>Threads: handlers are made on the cluster's event loop. The rest is safe for all; making and
- * reloading read files and block.
+ * <p>Threads: handlers are created on the cluster's event loop. The rest is safe for all. The
+ * constructor and reloading read files, and block.
  */
 final class LinkTls {
 
@@ -61,10 +60,9 @@ final class LinkTls {
   private static final String PROTOCOL = "TLSv1.3";
   private static final Duration SELF_SIGNED_VALID = Duration.ofDays(3650);
 
-  /** The name that data connections ask for. */
+  /** The server name (SNI) of data connections. */
   private static final String DATA = "data.starling.internal";
 
-  /** What a connection is to become. */
   enum Purpose {
     CONTROL,
     DATA
@@ -83,11 +81,11 @@ final class LinkTls {
   private Map<Path, FileFingerprint> inUse;
 
   /**
-   * Reads or makes the certificate.
+   * Loads or generates the certificate.
    *
-   * @param files the certificates that nodes show each other, or null
-   * @param timeout how long a handshake of TLS may take
-   * @throws IOException when the files cannot be read or do not fit together
+   * @param files null for a self-signed certificate
+   * @param timeout the TLS handshake timeout
+   * @throws IOException if the files are unreadable or do not match
    */
   LinkTls(@Nullable Tls files, HandshakeTimeout timeout) throws IOException {
     this.files = files;
@@ -163,7 +161,7 @@ final class LinkTls {
     return OpenSsl.isAvailable() && SslProvider.isTlsv13Supported(SslProvider.OPENSSL);
   }
 
-  /** Nodes are known by their authority and found by any address, so hosts are not compared. */
+  /** Skips host name verification: the CA identifies nodes, which can have any address. */
   private static SslContext build(SslProvider provider, SslContextBuilder builder)
       throws SSLException {
     return builder
@@ -173,7 +171,7 @@ final class LinkTls {
         .build();
   }
 
-  /** Makes the handler of a connection that this end dials. */
+  /** Creates the handler of an outgoing connection. */
   ChannelHandler dialling(Purpose purpose, ByteBufAllocator allocator) {
     SslHandler handler =
         switch (purpose) {
@@ -188,7 +186,7 @@ final class LinkTls {
     return TimeUnit.NANOSECONDS.toMillis(timeout.nanos(System.nanoTime()));
   }
 
-  /** Makes the handler of a connection that comes from another node. */
+  /** Creates the handler of an incoming connection. */
   ChannelHandler accepting() {
     Contexts contexts = current;
     long timeoutMillis = timeoutMillis();
@@ -206,7 +204,7 @@ final class LinkTls {
   }
 
   /**
-   * Returns the octets that only the two ends of a connection have; its handshake is done.
+   * Returns the TLS exporter value, which only the two ends know. Call it after the TLS handshake.
    *
    * @return null for a data connection
    */
@@ -219,7 +217,7 @@ final class LinkTls {
     return binding == null ? null : Octets.of(binding.octets());
   }
 
-  /** Returns the certificate of who accepted a connection, as the dialer saw it. */
+  /** Returns the acceptor's certificate, on the dialer. */
   static Certificate acceptorOf(SslHandler handler) throws SSLPeerUnverifiedException {
     return handler.engine().getSession().getPeerCertificates()[0];
   }
@@ -244,8 +242,8 @@ final class LinkTls {
   }
 
   /**
-   * Reads the files again when they have changed. When that fails the old ones stay; the failure is
-   * logged, and it is tried again the next time.
+   * Reloads the files if they have changed. A failure is logged, keeps the old certificates, and is
+   * retried at the next call.
    */
   synchronized void reloadIfChanged() {
     Tls present = files;

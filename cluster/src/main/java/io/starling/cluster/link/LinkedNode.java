@@ -18,10 +18,10 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * Another node, as the router sees it: for as long as one link to it works.
+ * Another node as the router sees it, for the lifetime of one link.
  *
- * <p>Threads: the state is set by the cluster's thread and read by all. A loop sends by its own
- * {@link Sender}.
+ * <p>Threads: the cluster's thread sets the state, and any thread reads it. Each loop sends through
+ * its own {@link Sender}.
  */
 final class LinkedNode implements RemoteNode {
 
@@ -46,11 +46,11 @@ final class LinkedNode implements RemoteNode {
   private volatile List<Sender> senders = List.of();
 
   /**
-   * Makes a node that is not reachable yet.
+   * Creates a node that is not reachable yet.
    *
    * @param ownZone the zone of this node, or empty
    * @param compressesBetweenZones whether this node compresses what it sends to other zones
-   * @param counts what is counted for it
+   * @param counts the other node's counters
    */
   LinkedNode(Hello peer, String ownZone, boolean compressesBetweenZones, Counts counts) {
     this.name = peer.node().name();
@@ -64,7 +64,7 @@ final class LinkedNode implements RemoteNode {
 
   // Set by the link.
 
-  /** All data connections are there: loop {@code i} sends by the one of number {@code i mod n}. */
+  /** Assigns the open data connections: loop {@code i} sends on number {@code i mod n}. */
   void open(List<NettyLoop> loops, List<Lane> all) {
     lanes = all;
     senders =
@@ -111,7 +111,6 @@ final class LinkedNode implements RemoteNode {
     return isCompressed;
   }
 
-  /** Returns the bytes that wait now. */
   long queuedBytes() {
     return lanes.stream().mapToLong(lane -> lane.output().queuedBytes()).sum();
   }
@@ -231,7 +230,7 @@ final class LinkedNode implements RemoteNode {
     return name;
   }
 
-  /** What one loop sends. There may be more loops than connections: then some share one. */
+  /** Sends for one loop. Loops share connections if there are more loops than connections. */
   private final class Sender implements Flushable {
 
     private final int number;

@@ -50,9 +50,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links to other nodes, from the moment when both sides have agreed.
+ * The links to other nodes whose handshakes have succeeded.
  *
- * <p>Threads: confined to the cluster's event loop, but for {@link #nodes} and {@link #quiet}.
+ * <p>Threads: confined to the cluster's event loop, except for {@link #nodes} and {@link #quiet}.
  */
 final class Links implements NodeLink.Home {
 
@@ -91,9 +91,9 @@ final class Links implements NodeLink.Home {
   private volatile List<LinkedNode> nodes = List.of();
 
   /**
-   * Has no links yet.
+   * Starts without links.
    *
-   * @param changed is run when there is something new to see
+   * @param changed runs when a link comes up or ends
    */
   Links(
       Mesh.Place place,
@@ -143,7 +143,7 @@ final class Links implements NodeLink.Home {
     eventLoop.execute(parcelBatches::request);
   }
 
-  /** Returns all of them, also those that are not up yet. */
+  /** Returns all links, including those that are not up yet. */
   List<NodeLink> all() {
     return List.copyOf(links);
   }
@@ -153,7 +153,7 @@ final class Links implements NodeLink.Home {
     return nodes;
   }
 
-  /** Is done when the last link has ended after the node began to close. */
+  /** Completes when the node is closing and its last link has ended. */
   CompletableFuture<Void> quiet() {
     return quiet;
   }
@@ -162,9 +162,9 @@ final class Links implements NodeLink.Home {
     return place.ids().told();
   }
 
-  // New ones.
+  // New links.
 
-  /** Both nodes agree to a link, whose control connection this is. */
+  /** Creates a link on a control connection whose handshake has succeeded. */
   void add(PendingConnection guest, Outcome.Linked agreement) {
     Hello peer = agreement.peer();
     Endpoint address = guest.address(peer);
@@ -217,7 +217,7 @@ final class Links implements NodeLink.Home {
         .forEach(NodeLink::challenge);
   }
 
-  /** Called when a data connection of a link shows its ticket. */
+  /** Passes a data connection to the link whose ticket it presents. */
   void laneOpened(LaneOpened lane, FrameChannel connection) {
     NodeLink link = tickets.get(lane.ticket());
     if (link == null) {
@@ -227,9 +227,9 @@ final class Links implements NodeLink.Home {
     link.laneOpened(lane.number(), connection);
   }
 
-  // Links of others.
+  // Relayed links.
 
-  /** Returns the link to a node that works and has nobody in between; null when there is none. */
+  /** Returns the working direct link to a node, or null. */
   @Nullable NodeLink straightTo(UUID node) {
     for (NodeLink link : links) {
       if (link.isUp() && link.carrier() == null && link.peer().node().id().equals(node)) {
@@ -239,7 +239,7 @@ final class Links implements NodeLink.Home {
     return null;
   }
 
-  /** Leads a connection of a linked node on to another one, to which there is a link as well. */
+  /** Opens a tunnel from one linked node to another. */
   void carry(TunnelWanted wanted, FrameChannel connection) {
     NodeLink from =
         links.stream()
@@ -258,12 +258,12 @@ final class Links implements NodeLink.Home {
     neighbours.whereIs(to, address -> tunnels.open(ends, connection, address));
   }
 
-  /** Returns the links that this node carries for others. */
+  /** Returns the number of links that this node relays. */
   int carried() {
     return tunnels.count();
   }
 
-  // What all are told.
+  // Broadcasts.
 
   /** Sends this node's new routes to all nodes. */
   void sendRoutes(long changedAt) {
@@ -282,9 +282,9 @@ final class Links implements NodeLink.Home {
   }
 
   /**
-   * Time has passed.
+   * Runs the periodic work of all links.
    *
-   * @param stoodStill how long this process stood still before
+   * @param stoodStill how long this process was paused since the last tick
    */
   void tick(long now, long stoodStill) {
     all().forEach(link -> link.tick(now, stoodStill));
@@ -302,8 +302,8 @@ final class Links implements NodeLink.Home {
   }
 
   /**
-   * Returns whether some connections of a link lead by way of a node that is lost. The other end is
-   * heard straight, so its silence cannot tell.
+   * Returns whether some of a link's connections still pass through a lost node. Heartbeats cannot
+   * detect that, because the control connection is already direct.
    */
   private boolean isCutInPart(NodeLink link) {
     return link.isUp()
@@ -313,7 +313,7 @@ final class Links implements NodeLink.Home {
             .noneMatch(other -> other.peer().node().name().equals(link.carrier()));
   }
 
-  /** Compares what this node remembers with the neighbour whose turn it is. */
+  /** Repeats the state transfer from the neighbour whose last one is the oldest. */
   void compare(long now) {
     links.stream()
         .filter(NodeLink::isUp)

@@ -6,7 +6,7 @@ import io.starling.cluster.port.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How this node stands in its cluster.
+ * This node's own state in the cluster.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
@@ -28,24 +28,24 @@ final class LocalNode {
     this.host = host;
   }
 
-  /** Returns what this node says when it meets another one. */
+  /** Returns this node's introduction. */
   Hello self() {
     return self;
   }
 
-  /** Returns where others reach it. */
+  /** Returns the address at which other nodes reach this one. */
   Endpoint address() {
     return self.address(host);
   }
 
-  /** Called when there is a link to another node, which sees this one at a host. */
+  /** Called when a link is up, with the local address of its connection. */
   void linked(String ownHost) {
     wasLinked = true;
     refused = null;
     host = ownHost;
   }
 
-  /** Called when another node does not want this one: that counts until there has been a link. */
+  /** Records that another node has refused this one. Applies only until the first link. */
   void refused(String reason) {
     if (!wasLinked) {
       refused = reason;
@@ -80,7 +80,7 @@ final class LocalNode {
     return closing;
   }
 
-  /** Returns what people see of this node. */
+  /** Returns this node's status. */
   Member picture(long sessions) {
     State state = leaving ? State.LEAVING : refused == null ? State.UP : State.REFUSED;
     return Overview.self(self, address(), state, refused, sessions);

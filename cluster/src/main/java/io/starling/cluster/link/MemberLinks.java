@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who belongs to the cluster: the {@link Membership} of this node on its links.
+ * Runs this node's {@link Membership} over its links.
  *
- * <p>Threads: confined to the cluster's event loop, but for {@link #members} and {@link #table}.
+ * <p>Threads: confined to the cluster's event loop, except for {@link #members} and {@link #table}.
  */
 final class MemberLinks implements Effects<MemberMessage> {
 
@@ -51,9 +51,7 @@ final class MemberLinks implements Effects<MemberMessage> {
   private volatile MemberTable table;
   private volatile List<ClusterMember> members;
 
-  /**
-   * Processes that have ended their sessions: they have nothing to offer, though others see them.
-   */
+  /** Processes that have shut down. They have no routes, even if others still see them as up. */
   private final Set<UUID> stopped = new HashSet<>();
 
   private volatile Set<UUID> shutDown = Set.of();
@@ -66,11 +64,11 @@ final class MemberLinks implements Effects<MemberMessage> {
   private volatile int unrepaired;
 
   /**
-   * Takes up what the last life of the node has kept; {@link #begin} follows.
+   * Loads the saved member table; {@link #begin} follows.
    *
-   * @param cluster the cluster's name: what was kept in another one does not count
+   * @param cluster the cluster's name; a table saved in another cluster is ignored
    * @param own the node's first record
-   * @param core is told which sessions of others are over
+   * @param core is notified when another node's sessions are dead
    * @param changed runs after the members have changed
    */
   MemberLinks(
@@ -110,17 +108,14 @@ final class MemberLinks implements Effects<MemberMessage> {
     act(() -> membership.woken(System.nanoTime(), this));
   }
 
-  // What others ask.
+  // Queries.
 
   /** Returns the members as they were moments ago, this node first. */
   List<ClusterMember> members() {
     return members;
   }
 
-  /**
-   * Returns the names of members that are up, and that may have callees that this node does not
-   * know.
-   */
+  /** Returns the names of members that are up, and whose callees this node may not know. */
   List<String> outOfReach() {
     return outOfReach;
   }
@@ -152,7 +147,7 @@ final class MemberLinks implements Effects<MemberMessage> {
     return unrepaired;
   }
 
-  /** Returns what this node knows of all members, for a plane that sends it along. */
+  /** Returns the member table, for a plane that forwards it. */
   MemberTable table() {
     return table;
   }
@@ -178,7 +173,7 @@ final class MemberLinks implements Effects<MemberMessage> {
     return excluded;
   }
 
-  // What happens.
+  // Events.
 
   void linked(NodeLink link) {
     links.put(idOf(link), link);
@@ -197,12 +192,12 @@ final class MemberLinks implements Effects<MemberMessage> {
     act(() -> membership.received(idOf(link), message, System.nanoTime(), this));
   }
 
-  /** Where other nodes reach this one. */
+  /** Sets the address at which other nodes reach this one. */
   void movedTo(String address) {
     act(() -> membership.movedTo(address));
   }
 
-  /** Removes a member for ever. */
+  /** Removes a member permanently. */
   void forget(UUID node) {
     isLeavingOnRequest |= node.equals(self);
     act(() -> membership.forget(node, this));
@@ -236,7 +231,7 @@ final class MemberLinks implements Effects<MemberMessage> {
     lookForUnknown();
   }
 
-  /** Looks for members whose callees this node does not know, or not yet. */
+  /** Recomputes the members whose routes this node lacks. */
   void lookForUnknown() {
     stopped.retainAll(table.members().stream().map(member -> member.life().process()).toList());
     shutDown =
@@ -281,7 +276,6 @@ final class MemberLinks implements Effects<MemberMessage> {
     }
   }
 
-  /** Time has passed. */
   void tick(long now) {
     deaths.tick(now);
     if (!isWhole() && table.members().size() == 1 && now - startedNanos >= SEARCH.toNanos()) {
@@ -300,7 +294,7 @@ final class MemberLinks implements Effects<MemberMessage> {
     alarm.cancel();
   }
 
-  /** Lets the membership act, and tells what has changed. */
+  /** Passes an input to the membership, and publishes any changes. */
   private void act(Runnable input) {
     input.run();
     MemberTable before = table;
@@ -344,7 +338,8 @@ final class MemberLinks implements Effects<MemberMessage> {
   }
 
   /**
-   * Returns whether clients hear of a member from this node: the first of the others that are up.
+   * Returns whether this node notifies clients of a member's change. The live node with the lowest
+   * id does, other than that member.
    */
   private boolean isTeller(ClusterMember member) {
     return membership.up().stream()

@@ -49,11 +49,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All links of this node: it finds the other nodes, links to each of them, and notices when one is
- * gone.
+ * All links of this node. It discovers the other nodes, links to each, and detects their failure.
  *
- * <p>Threads: all happens on an event loop of its own. The public methods are safe for all; {@link
- * #open}, {@link #awaitMembers} and {@link #close} block.
+ * <p>Threads: it runs on its own event loop. The public methods are safe for all; {@link #open},
+ * {@link #awaitMembers} and {@link #close} block.
  */
 public final class Mesh implements AutoCloseable {
 
@@ -64,28 +63,28 @@ public final class Mesh implements AutoCloseable {
 
   private static final long HOUSEKEEPING = Duration.ofMinutes(1).toNanos();
 
-  /** How often the node compares what it remembers with one other: an event may have been lost. */
+  /** How often a state transfer from one neighbour is repeated, in case an event was lost. */
   private static final long COMPARISON = Duration.ofSeconds(10).toNanos();
 
   private static final long CLOSE_SECONDS = 5;
 
-  /** How long a node that has left waits until the others have its last events and answers. */
+  /** How long a stopping node waits for the others to receive its last events and answers. */
   private static final long PARTING_SECONDS = 3;
 
   /**
-   * The node that the links belong to.
+   * The mesh's dependencies.
    *
    * @param core the router
-   * @param loops its loops
-   * @param bind where it listens for others; a port 0 is chosen by the system
-   * @param io how the operating system is asked for I/O
-   * @param sessions the number of its open sessions; asked on the mesh's thread
-   * @param ids what it makes ids with
-   * @param routes what it has to offer; {@link #tellRoutes} follows when there is something new
-   * @param memory where it keeps who the members are
-   * @param generation the origin of its data
-   * @param listener is told what becomes of them
-   * @param durable who keeps its durable state equal to that of others
+   * @param loops the router's loops
+   * @param bind the addresses of the cluster listener; port 0 lets the system choose
+   * @param io the I/O backend
+   * @param sessions the number of open sessions; called on the mesh's thread
+   * @param ids the key and tag for ids
+   * @param routes this node's routes; {@link #tellRoutes} follows each change
+   * @param memory stores the member list
+   * @param generation the origin of this node's data
+   * @param listener receives membership changes
+   * @param durable replicates the store
    * @param routeCheckInterval how often the routes of each node are compared with the tables
    */
   public record Place(
@@ -235,9 +234,9 @@ public final class Mesh implements AutoCloseable {
   }
 
   /**
-   * Opens the listeners and begins to look for other nodes.
+   * Opens the listeners and starts discovery.
    *
-   * @throws IOException when an address cannot be listened on, or certificates are unusable
+   * @throws IOException if an address cannot be bound, or the certificates are unusable
    */
   public static Mesh open(ClusterSettings settings, NodeIdentity node, Place place)
       throws IOException {
@@ -282,9 +281,9 @@ public final class Mesh implements AutoCloseable {
     return eventLoop;
   }
 
-  // What others ask.
+  // Queries.
 
-  /** Returns the addresses that are listened on, with the ports that were chosen. */
+  /** Returns the bound addresses, with their actual ports. */
   public List<InetSocketAddress> addresses() {
     return sockets.addresses();
   }
@@ -349,7 +348,6 @@ public final class Mesh implements AutoCloseable {
     return linked.contains(node);
   }
 
-  /** Returns what was counted. */
   public ClusterCounters counters() {
     return new Totals(counts, links, members, place.durable());
   }
@@ -360,12 +358,11 @@ public final class Mesh implements AutoCloseable {
   }
 
   /**
-   * Waits until the nodes that were found have told what they have, or one of them refuses this
-   * one. It waits as long as something comes, and gives up when nothing has come for long.
+   * Waits until the discovered nodes have sent their state, or one of them refuses this node. Gives
+   * up after a period without progress.
    *
-   * @param news is told every few seconds what is waited for
-   * @return whether this node is where it belongs: with others that have told it all, or alone
-   *     since nobody else is to be found
+   * @param news receives a progress message every few seconds
+   * @return whether this node has the state of other nodes, or is alone because no others can exist
    */
   public boolean awaitMembers(Consumer<String> news) throws InterruptedException {
     return startupSync.await(news);
@@ -377,27 +374,27 @@ public final class Mesh implements AutoCloseable {
   }
 
   /**
-   * Removes a node from the cluster for ever; all others learn of it.
+   * Removes a node from the cluster permanently, and informs all others.
    *
-   * @param node this one too: it is told to stop then
+   * @param node can be this node, which is then told to stop
    */
   public void forget(UUID node) {
     eventLoop.execute(() -> members.forget(node));
   }
 
   /**
-   * Waits until the routes are in that others had told before this node had their realms, but no
-   * longer than for the others themselves.
+   * Waits for the routes that arrived before this node had their realms, with the same timeout as
+   * {@code awaitMembers}.
    *
-   * @param news is told every few seconds what is waited for
+   * @param news receives a progress message every few seconds
    */
   public void awaitRoutes(Consumer<String> news) throws InterruptedException {
     startupSync.awaitRoutes(news);
   }
 
-  // What the router tells.
+  // Calls from the router.
 
-  /** There is something new for the other nodes. */
+  /** Schedules the sending of this node's route changes. */
   public void tellRoutes() {
     long changedAt = now();
     eventLoop.execute(() -> links.sendRoutes(changedAt));
@@ -420,9 +417,7 @@ public final class Mesh implements AutoCloseable {
         });
   }
 
-  /**
-   * Called when this node has begun to use a realm, or has given it up with the routes of others.
-   */
+  /** Called when this node has opened a realm, or has closed it and dropped its remote routes. */
   public void changed(Uri realm, boolean opened) {
     eventLoop.execute(() -> links.all().forEach(link -> link.routes().realmChanged(realm, opened)));
   }
@@ -433,7 +428,7 @@ public final class Mesh implements AutoCloseable {
     long now = now();
     long late = now - lastTick - interval(settings);
     lastTick = now;
-    // What came while this process stood still is read before the next tick.
+    // Input that arrived while this process was paused is read before the next tick.
     links.tick(now, late > interval(settings) ? late : 0);
     members.tick(now);
     if (!localNode.isClosing()) {
@@ -454,7 +449,7 @@ public final class Mesh implements AutoCloseable {
     show();
   }
 
-  /** Draws the picture anew; what is new in its warnings is said in the log. */
+  /** Publishes a new status, and logs its new warnings. */
   private void show() {
     ClusterStatus before = status;
     ClusterStatus now = picture();
@@ -484,7 +479,7 @@ public final class Mesh implements AutoCloseable {
     sockets.tls().reloadIfChanged();
   }
 
-  /** Returns the certificate that other nodes are shown; null when this one made it itself. */
+  /** Returns the certificates in use; null if they are self-signed. */
   public @Nullable ServedTls servedTls() {
     return sockets.tls().served();
   }
@@ -505,7 +500,7 @@ public final class Mesh implements AutoCloseable {
         });
   }
 
-  // The end.
+  // Shutdown.
 
   /** Tells the others that this node is about to stop: they send no new calls. */
   public void leave() {

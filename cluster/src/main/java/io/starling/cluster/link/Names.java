@@ -25,10 +25,10 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the addresses that an entry of {@code cluster.join} stands for: all of a host, as the
- * system knows them, or those of all hosts that an SRV record names.
+ * Resolves an entry of {@code cluster.join} to all addresses of a host, or of all hosts in an SRV
+ * record.
  *
- * <p>Threads: confined to the cluster's event loop; the system is asked on threads that may wait.
+ * <p>Threads: confined to the cluster's event loop. The system resolver runs on virtual threads.
  */
 final class Names implements AutoCloseable {
 
@@ -40,9 +40,9 @@ final class Names implements AutoCloseable {
   private @Nullable DnsNameResolver services;
 
   /**
-   * Makes a resolver.
+   * Creates a resolver.
    *
-   * @param servers those that know SRV records; null for the system's
+   * @param servers the DNS servers for SRV records; null for the system's
    */
   Names(EventLoop eventLoop, IoBackend io, @Nullable DnsServerAddressStreamProvider servers) {
     this.eventLoop = eventLoop;
@@ -50,7 +50,7 @@ final class Names implements AutoCloseable {
     this.servers = servers;
   }
 
-  /** Looks an entry up; what comes of it completes on any thread. */
+  /** Resolves an entry. The future completes on any thread. */
   CompletableFuture<List<InetSocketAddress>> lookUp(String entry) {
     return ClusterSettings.isService(entry)
         ? service(entry).thenApplyAsync(Names::addresses, WAITING)

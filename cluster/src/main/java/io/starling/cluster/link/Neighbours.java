@@ -22,10 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows of others: where they may be, who answers there, and what is wrong with
- * them.
+ * What this node knows about other nodes: their addresses, identities and connection problems.
  *
- * <p>Threads: confined to the cluster's event loop, but for {@link #close}.
+ * <p>Threads: confined to the cluster's event loop, except for {@link #close}.
  */
 final class Neighbours {
 
@@ -40,12 +39,12 @@ final class Neighbours {
   private final Overview overview;
 
   /**
-   * Knows nobody yet.
+   * Starts without known nodes.
    *
    * @param cluster the cluster's name
-   * @param counts what this node has counted
+   * @param counts this node's total counters
    * @param loops the number of the router's loops
-   * @param dial tries an address
+   * @param dial dials an address
    */
   Neighbours(
       String cluster,
@@ -73,17 +72,17 @@ final class Neighbours {
     return System.nanoTime();
   }
 
-  /** Looks for a node from now on. */
+  /** Adds an address to discovery. */
   void seek(String address, @Nullable UUID node) {
     discovery.add(address, node, now());
   }
 
-  /** Looks names up and dials whose time has come. */
+  /** Resolves the names and dials the addresses that are due. */
   void search() {
     discovery.tick(now());
   }
 
-  /** Returns whether all that is known of was tried. */
+  /** Returns whether all known names and addresses were tried. */
   boolean isSearched() {
     return discovery.isSettled();
   }
@@ -121,7 +120,7 @@ final class Neighbours {
     return discovery.hasOthers();
   }
 
-  /** Finds out where to connect to a node that is linked; nothing comes of an unknown name. */
+  /** Finds a linked node's address. There is no callback if its name does not resolve. */
   void whereIs(NodeLink link, Consumer<InetSocketAddress> then) {
     if (link.terms().side() == Side.DIALER) {
       then.accept(link.shortcut().way().address());
@@ -130,7 +129,7 @@ final class Neighbours {
     }
   }
 
-  /** Looks an address up; nothing comes of an unknown name. */
+  /** Resolves an address. There is no callback if that fails. */
   void whereIs(String address, Consumer<InetSocketAddress> then) {
     CompletableFuture<?> _ =
         names
@@ -138,7 +137,7 @@ final class Neighbours {
             .thenAcceptAsync(addresses -> then.accept(addresses.getFirst()), eventLoop);
   }
 
-  /** Another node tells of one. */
+  /** Adds a node that another has reported. */
   void heardOf(Peer peer) {
     if (peer.id().equals(localNode.self().node().id()) || peer.addresses().isEmpty()) {
       return;
@@ -149,7 +148,7 @@ final class Neighbours {
     }
   }
 
-  /** Called when somebody says at an address who he is. */
+  /** Called when a dialled node has introduced itself. */
   void answered(InetSocketAddress remote, Hello peer) {
     if (peer.isSameProcess(localNode.self())) {
       book.isOwn(remote);
@@ -158,7 +157,7 @@ final class Neighbours {
     }
   }
 
-  /** Called when a pending connection came to nothing. */
+  /** Called when a pending connection has produced no link. */
   void refused(PendingConnection guest, Outcome.Ended how) {
     if (guest.side() == Side.DIALER) {
       book.failed(guest.remote(), now());
@@ -168,7 +167,10 @@ final class Neighbours {
         guest.host(), guest.where(how.peer()), isDown ? Refusal.later() : how.refusal(), now());
   }
 
-  /** A node that hangs, or has just been, says nothing: that is no stranger's silence. */
+  /**
+   * Returns whether the peer is at a known node's address. Silence there means a hung or stopped
+   * node, not a stranger.
+   */
   boolean isWhereANodeIs(PendingConnection guest) {
     return guest.side() == Side.DIALER
         ? book.hasAnswered(guest.remote()) || known.isAt(Endpoint.of(guest.remote()))
@@ -179,7 +181,7 @@ final class Neighbours {
     return known.get(node);
   }
 
-  /** Returns a node whose identity is proven. */
+  /** Returns the record of an authenticated node. */
   KnownNode introduced(Hello peer, Endpoint address) {
     return known.introduced(peer, address);
   }
@@ -190,13 +192,12 @@ final class Neighbours {
     discovery.retryUnknown(now());
   }
 
-  /** A link carries messages. */
+  /** Called when a link is up. */
   void up(NodeLink link) {
     counts.add(ClusterCounter.LINKS_OPENED, 1);
     linkProblems.settled(link.address());
   }
 
-  /** Called when a link is over. */
   void ended(NodeLink link) {
     UUID id = link.peer().node().id();
     book.unlinked(id, now());
@@ -209,7 +210,7 @@ final class Neighbours {
     }
   }
 
-  /** Returns those that are linked, for others. */
+  /** Returns the linked nodes, to be sent to other nodes. */
   List<Peer> linked() {
     return known.linked();
   }
@@ -218,13 +219,12 @@ final class Neighbours {
     known.forget(node);
   }
 
-  /** Forgets who has been away for long. */
   void expire() {
     known.expire(System.currentTimeMillis());
   }
 
   /**
-   * Returns the cluster as people see it.
+   * Returns the cluster status.
    *
    * @param cutOff the names of members that are up and that this node cannot reach
    */

@@ -46,28 +46,28 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The link to another node, from the moment when both have agreed to it: a control connection, and
- * data connections that live on the router's loops.
+ * The link to another node, after the handshake: a control connection, and data connections that
+ * run on the router's loops.
  *
  * <pre>
  *   dialer                                        acceptor
  *   LaneOpened on each data connection ---------> moves it to its loop
- *   moves it to its loop  &lt;---------------------- Ready on each, when all are there
+ *   moves it to its loop  &lt;---------------------- Ready on each, when all are open
  *   Ready on the control connection ------------> up
  *   up
  * </pre>
  *
  * <p>An idle link can close its connections and stay up: see {@link OnDemandLink}.
  *
- * <p>A connection that breaks ends the whole link. The router is told when nothing but the other
- * node's last events can come on it.
+ * <p>A connection that breaks ends the whole link. The router is notified once only the other
+ * node's last events can still arrive.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
 final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
-  /** What a link needs to know of the node that it belongs to. */
+  /** The services that a link needs from its node. */
   interface Home {
 
     EventLoop eventLoop();
@@ -76,7 +76,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
     Core core();
 
-    /** Returns what this node has to offer. */
+    /** Returns this node's own routes. */
     OwnRoutes routes();
 
     Limits limits();
@@ -85,7 +85,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
     HandshakeTimeout handshakeTimeout();
 
-    /** Returns whether certificates alone prove who belongs to the cluster. */
+    /** Returns whether only certificates authenticate the nodes. */
     boolean hasNoSecret();
 
     /** Returns whether the authority has issued two certificates for the same names. */
@@ -106,16 +106,16 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     /** Returns the open sessions of this node. */
     long sessions();
 
-    /** Makes another connection to a link's other end. */
+    /** Opens another connection to a link's other end. */
     FrameChannel dial(NodePath way, FrameChannel.Owner owner);
 
-    /** All connections are there, and the other node can be reached. */
+    /** Called when all connections are open, and the other node is reachable. */
     void up(NodeLink link);
 
-    /** Called when the other node has told something that concerns more than the link. */
+    /** Handles a control message that concerns more than this link. */
     void told(NodeLink link, ControlMessage message);
 
-    /** Called when the link has ended, also when it never was up; called once. */
+    /** Called once when the link has ended, even if it was never up. */
     void ended(NodeLink link, String reason);
 
     /** Called when the last events of a link that has ended are delivered. */
@@ -147,7 +147,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   private long unsentEvents;
   private @Nullable Ids ids;
 
-  /** Makes a link whose data connections are missing yet; {@link #begin} follows. */
+  /** Creates a link without data connections; {@link #begin} follows. */
   NodeLink(Home home, LinkTerms terms, FrameChannel control, LinkedNode node, long now) {
     this.home = home;
     this.terms = terms;
@@ -163,7 +163,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     this.farewell = new Farewell(node, home.core());
   }
 
-  /** Takes the control connection over; who has dialled it dials the others. */
+  /** Takes the control connection over. The dialer then opens the data connections. */
   void begin() {
     control.begin();
     if (terms.side() == Side.DIALER) {
@@ -192,7 +192,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
       control.send(DataConnections.READY);
       goUp();
     } else {
-      // Calls may come before the control connection says that this node can be called as well.
+      // Incoming calls can arrive before the dialer's Ready on the control connection.
       lanes.greet();
     }
   }
@@ -210,7 +210,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
   private void goUp() {
     up = true;
-    heartbeats.liveness().heard(System.nanoTime()); // The wait for data connections is no silence.
+    heartbeats.liveness().heard(System.nanoTime()); // The setup does not count as silence.
     control.setOnDemand(
         home.relay()
             .add(
@@ -340,7 +340,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     control.send(messages);
   }
 
-  /** Asks for the routes of realms that this node did not have when they were told. */
+  /** Requests the routes that arrived before this node had their realms. */
   void askAgain() {
     if (isUp()) {
       stateTransfer.repeat();
@@ -348,12 +348,11 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     routes.requestRefused();
   }
 
-  /** Lets this node remember what the other one does. */
   StateTransfer meeting() {
     return stateTransfer;
   }
 
-  /** Returns whether the network takes more; from any thread. */
+  /** Returns whether the control connection is writable; from any thread. */
   boolean isWritable() {
     return control.isWritable();
   }
@@ -383,7 +382,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   /**
    * Checks the link's deadlines.
    *
-   * @param stoodStill how long this node itself has done nothing, in nanoseconds
+   * @param stoodStill how long this process was paused, in nanoseconds
    */
   void tick(long now, long stoodStill) {
     if (ending) {
@@ -402,7 +401,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     }
   }
 
-  // The end.
+  // Closing.
 
   @Override
   public void giveWay() {
@@ -460,7 +459,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     lanes.abort();
   }
 
-  // What others want to know.
+  // Queries.
 
   @Override
   public Hello peer() {
@@ -493,17 +492,16 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     return terms;
   }
 
-  /** Returns the name of the node that carries the link; null when there is none in between. */
+  /** Returns the name of the relaying node; null for a direct link. */
   @Nullable String carrier() {
     return shortcut().isDone() ? null : terms.carrier();
   }
 
-  /** Returns what takes a link that is carried to the straight way. */
   Shortcut shortcut() {
     return lanes.shortcut();
   }
 
-  /** Returns this node's host, as the other one sees it. */
+  /** Returns the local address of the control connection. */
   String ownHost() {
     return control.ownHost();
   }
@@ -517,7 +515,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     return up;
   }
 
-  /** Returns whether the other node has told all its routes, and what it remembers. */
+  /** Returns whether the route snapshot and the state transfer have both finished. */
   boolean isComplete() {
     return routes.isComplete() && stateTransfer.isDone();
   }
@@ -532,7 +530,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     return routes.progress() + (up ? 2 : 1) + (stateTransfer.isDone() ? 1 : 0);
   }
 
-  /** Returns what the other node makes its ids with; null when it has not told yet. */
+  /** Returns the other node's id key and tag; null until they arrive. */
   @Nullable Ids ids() {
     return ids;
   }

@@ -5,17 +5,16 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node is reached.
+ * The path to a node: direct, or through a tunnel.
  *
- * @param address where to connect
- * @param carrier the name of the node that is there and leads on to the other one; null when the
- *     other one is there itself
- * @param tunnel what the carrier is asked for
+ * @param address the address to connect to
+ * @param carrier the name of the relaying node at that address; null for a direct path
+ * @param tunnel the request to send to the relaying node
  */
 record NodePath(
     InetSocketAddress address, @Nullable String carrier, @Nullable TunnelWanted tunnel) {
 
-  /** Without anybody in between. */
+  /** Returns a direct path. */
   static NodePath straightTo(InetSocketAddress address) {
     return new NodePath(address, null, null);
   }

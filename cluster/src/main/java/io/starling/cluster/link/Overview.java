@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws the picture of the cluster that people see: who is there, who is not, and why.
+ * Builds the cluster status: the nodes, their states and their problems.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
@@ -41,7 +41,7 @@ final class Overview {
     this.ids = ids;
   }
 
-  /** Returns what this node says of itself. */
+  /** Returns this node's own entry. */
   static Member self(
       Hello self, Endpoint address, State state, @Nullable String refused, long sessions) {
     return new Member(
@@ -85,7 +85,7 @@ final class Overview {
     return new ClusterStatus(cluster, members, problems);
   }
 
-  /** Returns somebody of whom only the address is known. */
+  /** Returns an entry for a peer of which only the address is known. */
   private static Member stranger(String address, State state, @Nullable String refused) {
     return new Member(
         address, null, state, address, "", "", false, 0, 0, 0, 0, 0, refused, Traffic.NONE);

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection of which is not known yet who is at the other end: a node, another connection of a
- * link that is there, or somebody who is wrong here.
+ * A connection whose peer is not identified yet. It can become a new link, another connection of an
+ * existing link, or be refused.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
@@ -34,7 +34,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
   /** The node that the connection belongs to. */
   interface Home {
 
-    /** Returns what this node says to the other one. */
+    /** Returns this node's introduction. */
     Hello self(PendingConnection pendingConnection);
 
     List<byte[]> secrets();
@@ -45,28 +45,28 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     /** Called when a step has taken longer than its limit; {@link #ended} follows. */
     void timedOut(PendingConnection pendingConnection, long limitNanos);
 
-    /** Returns why not to go on with a node that was dialled; null to go on. */
+    /** Returns why to stop after a dialled node's introduction; null to continue. */
     @Nullable Refusal greet(PendingConnection pendingConnection, Hello peer);
 
-    /** Returns why not to link to a node that has proven itself; null to link. */
+    /** Returns why to refuse an authenticated node; null to link. */
     @Nullable Refusal admit(PendingConnection pendingConnection, Hello peer);
 
-    /** Returns what this node says when it agrees. */
+    /** Returns this node's terms for the link. */
     Agreed terms(PendingConnection pendingConnection, Hello peer);
 
-    /** Called when both nodes agree to a link, whose control connection this is. */
+    /** Called when the handshake has succeeded. This becomes the link's control connection. */
     void agreed(PendingConnection pendingConnection, Outcome.Linked link);
 
-    /** Called when this is a data connection of a link, if the ticket is good. */
+    /** Called when the peer presents a link's ticket, which is not checked yet. */
     void laneOpened(PendingConnection pendingConnection, LaneOpened lane);
 
     /** Called when the other node asks this one to reopen a link's connections. */
     void linkWanted(PendingConnection pendingConnection, LinkWanted link);
 
-    /** Called when this connection is to lead to another node. */
+    /** Called when the peer requests a tunnel to another node. */
     void tunnelWanted(PendingConnection pendingConnection, TunnelWanted tunnel);
 
-    /** It has come to nothing. */
+    /** Called when the connection has failed or was refused. */
     void ended(PendingConnection pendingConnection, Outcome.Ended how);
   }
 
@@ -87,10 +87,10 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
   private boolean over;
 
   /**
-   * Makes the owner of a connection; {@link #begin} follows.
+   * Creates the owner of a connection; {@link #begin} follows.
    *
-   * @param remote the other end
-   * @param nodePath how it is reached
+   * @param remote the peer's address
+   * @param nodePath the path to it
    */
   PendingConnection(Home home, Side side, InetSocketAddress remote, NodePath nodePath) {
     this.home = home;
@@ -99,7 +99,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     this.nodePath = nodePath;
   }
 
-  /** The connection is there or on its way: it has a time limit from now on. */
+  /** Starts the timeout for a connection that is open or opening. */
   void begin(FrameChannel begun) {
     connection = begun;
     awaitNextStep();
@@ -129,7 +129,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     return remote;
   }
 
-  /** Returns what this node has said of itself, once the handshake has begun. */
+  /** Returns this node's introduction, once the handshake has begun. */
   Hello introduced() {
     return Objects.requireNonNull(introduced);
   }
@@ -143,24 +143,23 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     return nodePath;
   }
 
-  /** Returns whether the {@link Admission} counts on it, and has to be told when it is over. */
+  /** Returns whether the {@link Admission} tracks this handshake, and must be told of its end. */
   boolean isCounted() {
     return counted;
   }
 
-  /** Returns the other end's host, as it is written. */
   String host() {
     return Endpoint.of(remote).host();
   }
 
-  /** Returns where the other node is reached: what it says, or else where it was found. */
+  /** Returns the other node's address: the advertised one, or else the observed one. */
   Endpoint address(Hello hello) {
     return side == Side.DIALER && hello.advertised() == null
         ? Endpoint.of(remote)
         : hello.address(host());
   }
 
-  /** Returns where a node is that this concerns; null for a stranger. */
+  /** Returns the peer's cluster address; null if an incoming peer has not introduced itself. */
   @Nullable Endpoint where(@Nullable Hello hello) {
     if (side == Side.DIALER) {
       return Endpoint.of(remote);
@@ -175,7 +174,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     return connection;
   }
 
-  /** Bytes that nobody can guess. */
+  /** Returns cryptographically random bytes. */
   static Octets random() {
     return Octets.random(RANDOM_BYTES, RANDOM);
   }
@@ -195,7 +194,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     awaitNextStep();
     Octets exporter = LinkTls.exporter(side, connection().tls());
     if (exporter == null) {
-      return; // A data connection, which shows its ticket.
+      return; // A data connection, which presents a ticket instead.
     }
     introduced = home.self(this);
     Handshake begun =
@@ -270,7 +269,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     }
   }
 
-  /** A node that introduces itself and goes has found that nothing is to be done. */
+  /** A node that closes after its introduction needs no link, which is not an error. */
   private Refusal refusal(@Nullable Throwable failure) {
     Throwable cause = failure instanceof ClosedChannelException ? null : failure;
     if (cause == null && (peer != null || side == Side.DIALER)) {

@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections to and from whoever has not introduced himself yet.
+ * The incoming and outgoing connections whose handshakes have not finished.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
 final class PendingConnections implements PendingConnection.Home {
 
-  /** More come from who wants to do harm. */
+  /** Only an attack causes more. */
   private static final int INTRODUCTIONS_MAX = 256;
 
   private final ClusterSettings settings;
@@ -38,9 +38,9 @@ final class PendingConnections implements PendingConnection.Home {
   private final Set<PendingConnection> introductions = new HashSet<>();
 
   /**
-   * Has no connections yet.
+   * Starts without connections.
    *
-   * @param changed is run when one has failed: there is something new to see
+   * @param changed runs when a connection has failed, to update the status
    */
   PendingConnections(
       ClusterSettings settings,
@@ -75,9 +75,9 @@ final class PendingConnections implements PendingConnection.Home {
   }
 
   /**
-   * Connects to whoever is at an address.
+   * Opens a control connection to an address.
    *
-   * @param nodePath leads there
+   * @param nodePath the path to it
    */
   void dial(InetSocketAddress address, NodePath nodePath) {
     PendingConnection visit = new PendingConnection(this, Side.DIALER, address, nodePath);
@@ -117,7 +117,7 @@ final class PendingConnections implements PendingConnection.Home {
     return sockets.handshakeTimeout().nanos(System.nanoTime());
   }
 
-  /** A stranger that keeps silent must not gain time by it. */
+  /** Only known nodes extend the timeout, so that a silent stranger gains no time. */
   @Override
   public void timedOut(PendingConnection guest, long limitNanos) {
     if (neighbours.isWhereANodeIs(guest)) {

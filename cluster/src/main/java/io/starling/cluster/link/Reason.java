@@ -11,21 +11,21 @@ enum Reason {
   CLUSTER(2, ClusterCounter.REFUSED_CLUSTER),
   /** One of them was restored from a backup, and the other was not part of that restore. */
   GENERATION(11, ClusterCounter.REFUSED_CLUSTER),
-  /** There is no version of the protocol that both speak. */
+  /** They have no common protocol version. */
   VERSION(3, ClusterCounter.REFUSED_VERSION),
-  /** Two nodes that run have one id. */
+  /** Two running nodes have the same id. */
   COPY(4, ClusterCounter.REFUSED_IDENTITY),
-  /** Two nodes that run have one name. */
+  /** Two running nodes have the same name. */
   NAME(5, ClusterCounter.REFUSED_IDENTITY),
   /** TLS failed, or a certificate is not trusted. */
   TLS(6, ClusterCounter.REFUSED_TLS),
-  /** The other end is no node, or broke the protocol. */
+  /** The peer is not a node, or broke the protocol. */
   FOREIGN(7, ClusterCounter.REFUSED_FOREIGN),
-  /** The other end did not say who it is: it hangs, or is no node. */
+  /** The peer did not introduce itself: it hangs, or is not a node. */
   SILENT(10, ClusterCounter.REFUSED_FOREIGN),
   /** They are linked already, or about to be: nothing is wrong. */
   LINKED(8, null),
-  /** An earlier link may still work; it shows within moments. */
+  /** An earlier link may still work, which will soon be clear. */
   LATER(9, null);
 
   private final int code;
@@ -36,22 +36,22 @@ enum Reason {
     this.counter = counter;
   }
 
-  /** Returns its number between nodes. */
+  /** Returns its code on the wire. */
   int code() {
     return code;
   }
 
-  /** Returns what counts it; null when nothing is wrong. */
+  /** Returns its counter; null for a harmless reason. */
   @Nullable ClusterCounter counter() {
     return counter;
   }
 
-  /** Returns whether nobody has to know. */
+  /** Returns whether the reason is harmless, and needs no warning. */
   boolean isQuiet() {
     return counter == null;
   }
 
-  /** Returns the reason of a number; one that this version does not know is {@link #FOREIGN}. */
+  /** Decodes a reason. An unknown code is {@link #FOREIGN}. */
   static Reason of(int code) {
     for (Reason reason : values()) {
       if (reason.code == code) {

@@ -11,21 +11,17 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * That two nodes do not link, in words that help the operator of the one whose log or status they
- * are in.
- */
+/** Why two nodes do not link, with a text for the operator's log and status. */
 record Refusal(Reason reason, String text) {
 
   private static final String SECRETS_DIFFER =
       "the secrets differ; cluster.secret must be the same on all nodes";
 
-  /** Returns what is told to the node that is refused. */
   static Refusal secretsDiffer() {
     return new Refusal(Reason.SECRET, SECRETS_DIFFER);
   }
 
-  /** Returns the same for a node whose directory was copied from one that runs. */
+  /** Refuses a node whose data directory is a copy of a running node's. */
   static Refusal copyOf(Hello first, Endpoint address) {
     return new Refusal(
         Reason.COPY,
@@ -37,7 +33,7 @@ record Refusal(Reason reason, String text) {
             address));
   }
 
-  /** Returns the same for a node that has the name of another one. */
+  /** Refuses a node that has the name of a running node. */
   static Refusal nameOf(Hello first, Endpoint address) {
     return new Refusal(
         Reason.NAME,
@@ -97,10 +93,10 @@ record Refusal(Reason reason, String text) {
   }
 
   /**
-   * Returns what a connection says that failed before both had agreed.
+   * Describes a connection that failed during the handshake.
    *
-   * @param where the other end
-   * @param port the port of the cluster's listener, when the other end has connected to it
+   * @param where the peer
+   * @param port the cluster listener's port for an incoming connection, otherwise 0
    */
   static Refusal failed(String where, @Nullable Throwable cause, int port) {
     return switch (cause) {
@@ -136,7 +132,7 @@ record Refusal(Reason reason, String text) {
     return failure.getCause() instanceof IOException cause && !(cause instanceof SSLException);
   }
 
-  /** TLS has a word for an end that goes for reasons of its own (RFC 8446, 6.1). */
+  /** Detects the TLS alert with which a peer cancels a handshake (RFC 8446, 6.1). */
   private static boolean hasGivenUp(SSLException failure) {
     Throwable cause = failure.getCause();
     return cause != null && FailureText.of(cause).contains("user_canceled");
@@ -156,12 +152,12 @@ record Refusal(Reason reason, String text) {
         : "; port " + port + " is only for cluster nodes, and clients must use another port";
   }
 
-  /** Returns how the node that was refused reads it. */
+  /** Returns the wording for the refused node. */
   Refusal received(Endpoint by) {
     return reason == Reason.SECRET ? new Refusal(reason, by + " refused this node: " + text) : this;
   }
 
-  /** Returns how the node that refuses reads it. */
+  /** Returns the wording for the refusing node. */
   Refusal sent(Endpoint to) {
     return new Refusal(reason, to + " was refused: " + text);
   }

@@ -21,7 +21,7 @@ final class RouteChecks {
   /** Bounds the traffic in a large cluster, where a round then takes longer than the interval. */
   private static final int CHECKS_PER_INTERVAL = 10;
 
-  /** Checking can take one part in this many of the time. */
+  /** Checks may take 1/TIME_SHARE of the time. */
   private static final int TIME_SHARE = 50;
 
   private final Mesh.Place place;

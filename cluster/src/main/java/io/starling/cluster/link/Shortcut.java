@@ -21,8 +21,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the connections of a link that another node carries by ones that lead straight to the
- * other end. Each is replaced by itself, and nothing that is under way is lost.
+ * Replaces the connections of a relayed link with direct ones. Each is replaced separately, and no
+ * message in flight is lost.
  *
  * <pre>
  *   dialer                                  acceptor
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: confined to the cluster's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
 final class Shortcut {
 
   private static final Backoff RETRY =
@@ -47,10 +47,10 @@ final class Shortcut {
   private final ControlLine control;
   private final Lane[] lanes;
 
-  /** New connections that this end has dialled, until they have taken their places. */
+  /** Dialled connections that have not replaced the old ones yet. */
   private final Map<Integer, FrameChannel> dialled = new HashMap<>();
 
-  /** The numbers of connections that lead straight. */
+  /** The numbers of the connections that are direct. */
   private final Set<Integer> straight = new HashSet<>();
 
   private @Nullable NodePath nodePath;
@@ -64,33 +64,33 @@ final class Shortcut {
     this.lanes = lanes;
   }
 
-  /** Behind the numbers of the data connections. */
+  /** The control connection is numbered after the data connections. */
   private int controlNumber() {
     return lanes.length;
   }
 
-  /** Returns how the other node is reached now. */
+  /** Returns the current path to the other node. */
   NodePath way() {
     NodePath present = nodePath;
     return present != null && isDone() ? present : terms.way();
   }
 
-  /** Returns whether the link leads straight to the other node. */
+  /** Returns whether all connections are direct. */
   boolean isDone() {
     return terms.carrier() == null || straight.size() == lanes.length + 1;
   }
 
-  /** Returns whether the control connection leads straight, and others do not. */
+  /** Returns whether the control connection is direct, but a data connection is not. */
   boolean isHalfDone() {
     return !isDone() && straight.contains(controlNumber());
   }
 
-  /** Returns whether it is time for this end to look whether there is a straight way. */
+  /** Returns whether this end should try the direct path now. */
   boolean isDue(long now) {
     return terms.side() == Side.DIALER && !isDone() && dialled.isEmpty() && next - now <= 0;
   }
 
-  /** Tries a straight way: with the control connection first, and then with all others. */
+  /** Dials the direct path: the control connection first, and the others in a later call. */
   void dial(NodePath straightOn, long now) {
     next = now + RETRY.nominal(++tries).toNanos();
     nodePath = straightOn;
@@ -109,7 +109,7 @@ final class Shortcut {
     Dialled trial = new Dialled(number);
     FrameChannel connection = home.dial(straightOn, trial);
     dialled.put(number, connection);
-    // It may be closed already, and on its way to a lane nobody here would hear of it.
+    // The owner would miss a close that has happened already, or during the move to a lane.
     connection
         .channel()
         .closeFuture()
@@ -122,7 +122,7 @@ final class Shortcut {
             TimeUnit.NANOSECONDS);
   }
 
-  /** The link has ended. */
+  /** Called when the link has ended. */
   void close() {
     List.copyOf(dialled.values()).forEach(FrameChannel::close);
   }
@@ -136,7 +136,7 @@ final class Shortcut {
       this.number = number;
     }
 
-    /** The other end has had its time. */
+    /** Fails the connection if it is still unanswered. */
     void giveUp(FrameChannel connection) {
       if (!isAnswered) {
         connection.fail(new TimeoutException());
@@ -176,7 +176,7 @@ final class Shortcut {
     public void closed(@Nullable Throwable cause) {}
   }
 
-  /** The other end has dialled a connection that takes the place of one that is there. */
+  /** Accepts a connection from the dialer that replaces a relayed one. */
   void accept(int number, FrameChannel connection) {
     if (isDone() || number > controlNumber() || straight.contains(number)) {
       throw new WireViolation("the peer opened connection " + number + ", which is not expected");
@@ -201,12 +201,12 @@ final class Shortcut {
         });
   }
 
-  /** Called when both ends have gone to the new control connection. */
+  /** Called when both ends have switched to the new control connection. */
   void controlMoved() {
     moved(controlNumber());
   }
 
-  /** Called when both ends have gone to the new connection of a lane. */
+  /** Called when both ends have switched to a lane's new connection. */
   void moved(Lane lane) {
     for (int i = 0; i < lanes.length; i++) {
       if (lanes[i] == lane) {

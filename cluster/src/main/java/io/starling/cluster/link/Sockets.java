@@ -34,12 +34,12 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: {@link #dial} and {@link #open} belong to the event loop, the rest is called from
  * outside.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
 final class Sockets implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sockets.class);
 
-  /** Encrypted bytes that the network's queue of a connection holds, before it is left alone. */
+  /** The encrypted bytes that a channel buffers before it becomes unwritable. */
   private static final WriteBufferWaterMark WATER_MARK =
       new WriteBufferWaterMark(256 << 10, 1 << 20);
 
@@ -68,9 +68,9 @@ final class Sockets implements AutoCloseable {
   }
 
   /**
-   * Starts the thread and listens for other nodes, who have to wait until {@link #accept}.
+   * Starts the thread and binds the listeners. Connections wait until {@link #accept}.
    *
-   * @throws IOException when an address cannot be listened on, or certificates are unusable
+   * @throws IOException if an address cannot be bound, or the certificates are unusable
    */
   static Sockets listen(ClusterSettings settings, Mesh.Place place) throws IOException {
     Sockets sockets = new Sockets(settings, place.io(), place.loops().getFirst().allocator());
@@ -97,7 +97,7 @@ final class Sockets implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while binding " + address);
     } catch (Exception failed) {
-      // Netty throws what went wrong as it is, declared or not.
+      // Netty rethrows checked exceptions without declaring them.
       throw IoBackend.cannotListen(address, failed);
     }
   }
@@ -107,7 +107,7 @@ final class Sockets implements AutoCloseable {
     return eventLoop;
   }
 
-  /** Returns the addresses that are listened on, with the ports that were chosen. */
+  /** Returns the bound addresses, with their actual ports. */
   List<InetSocketAddress> addresses() {
     return listening.stream().map(server -> (InetSocketAddress) server.localAddress()).toList();
   }
@@ -116,13 +116,12 @@ final class Sockets implements AutoCloseable {
     return handshakeTimeout;
   }
 
-  /** Returns the encryption, which can be renewed. */
   LinkTls tls() {
     return tls;
   }
 
   /**
-   * Takes connections from now on.
+   * Starts to accept connections.
    *
    * @param guests gets them on the event loop, before they are registered
    */
@@ -133,7 +132,7 @@ final class Sockets implements AutoCloseable {
     }
   }
 
-  /** Connects to another node; the owner is told what comes of it. */
+  /** Connects to another node, and reports the outcome to the owner. */
   FrameChannel dial(NodePath nodePath, Purpose purpose, FrameChannel.Owner owner) {
     Channel channel = io.socketChannel();
     TunnelWanted tunnel = nodePath.tunnel();
@@ -152,7 +151,7 @@ final class Sockets implements AutoCloseable {
     return connection;
   }
 
-  /** Connects a channel, and tells what came of it: null for success. */
+  /** Connects a channel. The callback gets the failure, or null for success. */
   void connect(Channel channel, InetSocketAddress address, Consumer<@Nullable Throwable> done) {
     channel.config().setOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis);
     channel.connect(address).addListener(connected -> done.accept(connected.cause()));
@@ -166,7 +165,7 @@ final class Sockets implements AutoCloseable {
     return channel;
   }
 
-  /** Puts TLS and frames on a connection that another node has opened, and registers it. */
+  /** Adds TLS and framing to an incoming connection, and registers it. */
   FrameChannel welcome(Channel channel, FrameChannel.Owner owner) {
     return open(channel, tls.accepting(), owner);
   }

@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
  * Waits until this node is linked to all members that are up, and has their data.
  *
  * <p>It waits as long as links open or data arrives. It gives up after a time without progress, so
- * that a node also starts when the others are stopped, hang or are out of reach.
+ * that a node starts even if the others are stopped, hung or unreachable.
  *
- * <p>Threads: confined to the cluster's event loop, but for what blocks.
+ * <p>Threads: confined to the cluster's event loop, except for the blocking methods.
  */
 final class StartupSync {
 
@@ -29,10 +29,10 @@ final class StartupSync {
 
   private static final long CHECK_MILLIS = 10;
 
-  /** More than this between two checks is time in which this process stood still. */
+  /** Any longer gap between two checks counts as a pause of this process. */
   private static final long CHECK_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** How often those who wait are told for what. */
+  /** The interval of progress messages. */
   private static final long NEWS_SECONDS = 5;
 
   private final Links links;
@@ -48,16 +48,16 @@ final class StartupSync {
 
   private long lastCheck;
 
-  /** For how long nothing has come. */
+  /** The time without progress. */
   private long silence;
 
   private long taught;
 
   /**
-   * Waits for nobody yet.
+   * Does not start to wait yet.
    *
-   * @param durable knows whether this node's durable state is that of others
-   * @param wait how long this node waits when nothing comes from others
+   * @param durable reports whether the store has caught up
+   * @param wait how long to wait without progress
    * @param clock measures that wait, in nanoseconds
    */
   StartupSync(
@@ -79,7 +79,7 @@ final class StartupSync {
   }
 
   /**
-   * Looks again and again until it is clear how this node stands.
+   * Polls until this node has caught up, or gives up.
    *
    * @param show publishes the state of the links, which the waiting thread reads next
    */
@@ -122,15 +122,13 @@ final class StartupSync {
     again(() -> begin(show));
   }
 
-  /**
-   * Returns whether nothing new has come for as long as this node waits, and nobody is left to ask.
-   */
+  /** Returns whether the wait has passed without progress, and no catch-up is running. */
   private boolean isSilent() {
     long now = clock.getAsLong();
     silence += Math.min(now - lastCheck, CHECK_MAX);
     lastCheck = now;
     long sum = durable.learned() + links.all().stream().mapToLong(NodeLink::taught).sum();
-    if (sum > taught) { // A new link to a node that hangs begins from the start.
+    if (sum > taught) { // Relinking to a hung node is not progress.
       taught = sum;
       silence = 0;
     }
@@ -155,29 +153,26 @@ final class StartupSync {
     over.complete(isWhereItBelongs);
   }
 
-  /** Nobody is waited for any more. */
+  /** Stops waiting. */
   void end() {
     end(false);
   }
 
-  /**
-   * Returns whether this node finds what clients find elsewhere: some node has told it all, or no
-   * node can be reached.
-   */
+  /** Returns whether some node has sent this one its whole state, or no node is reachable. */
   boolean isReady() {
     return isReady;
   }
 
   /**
-   * Blocks until it is over; whether this node is where it belongs.
+   * Blocks until the wait ends. Returns whether this node has caught up, or is rightly alone.
    *
-   * @param news is told now and then what is waited for
+   * @param news receives periodic progress messages
    */
   boolean await(Consumer<String> news) throws InterruptedException {
     return await(over, news);
   }
 
-  /** Blocks until those who had told all their routes have told those of new realms as well. */
+  /** Blocks until the nodes with complete snapshots have also sent the routes of new realms. */
   void awaitRoutes(Consumer<String> news) throws InterruptedException {
     CompletableFuture<Boolean> told = new CompletableFuture<>();
     links

@@ -6,14 +6,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has this node take over what another one remembers: when they are linked, and now and then, since
- * an event may have been lost on its way.
+ * Makes the router fetch another node's retained state. That happens when their link opens, and
+ * then periodically, in case an event was lost.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
 final class StateTransfer {
 
-  /** How long to wait before a node that did not answer is asked again. */
+  /** The delay before retrying a node that did not answer. */
   private static final long AGAIN_MILLIS = 200;
 
   private final Core core;
@@ -29,13 +29,13 @@ final class StateTransfer {
     this.eventLoop = eventLoop;
   }
 
-  /** Begins anew: what was learnt before does not count. */
+  /** Starts again, and no longer counts as done. */
   void repeat() {
     isDone = false;
     begin();
   }
 
-  /** Looks for what is missing. */
+  /** Fetches the missing state. */
   void begin() {
     begunAt = System.nanoTime();
     int number = ++count;
@@ -55,12 +55,12 @@ final class StateTransfer {
     }
   }
 
-  /** Returns whether this node remembers what the other one does, as far as it has been told. */
+  /** Returns whether a transfer has finished since the start, or since {@code repeat}. */
   boolean isDone() {
     return isDone;
   }
 
-  /** Returns when it began last. */
+  /** Returns when the latest transfer began. */
   long begunAt() {
     return begunAt;
   }

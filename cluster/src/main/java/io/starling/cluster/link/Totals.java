@@ -6,7 +6,7 @@ import io.starling.cluster.port.ClusterMember;
 import io.starling.cluster.port.Correspondent;
 import io.starling.cluster.port.Counts;
 
-/** What this node has counted, and how many others there are. Threads: any. */
+/** This node's cluster metrics. Threads: any. */
 final class Totals implements ClusterCounters {
 
   private final Counts counts;

@@ -7,13 +7,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * One of the two connections of a tunnel, at the node that carries it: hands on what comes, and
- * reads no more while the other end does not take it. When one connection ends, so does the other,
- * behind what was under way.
+ * One of a tunnel's two connections, at the relaying node. It forwards bytes, and stops reading
+ * while the other connection is unwritable. When one connection closes, the other is flushed and
+ * closed.
  *
  * <p>Threads: both connections live on one event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
 final class TunnelEnd extends ChannelInboundHandlerAdapter {
 
   private final Channel other;

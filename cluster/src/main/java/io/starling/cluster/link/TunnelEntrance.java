@@ -12,11 +12,11 @@ import io.starling.cluster.wire.WireViolation;
 import java.util.List;
 
 /**
- * The near end of a connection that another node carries to a third one. It asks the carrier for
- * the tunnel, and lets those behind it believe that the connection is not there until it is. Their
- * TLS leads to the third node, so the carrier sees only encrypted bytes.
+ * The dialer's end of a tunnel. It requests the tunnel from the relaying node, and withholds {@code
+ * channelActive} from the later handlers until it is open. Their TLS session ends at the
+ * destination, so the relaying node sees only encrypted bytes.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
 final class TunnelEntrance extends ByteToMessageDecoder {
 
   private final TunnelWanted wanted;
@@ -27,7 +27,7 @@ final class TunnelEntrance extends ByteToMessageDecoder {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    // Those behind hear of it when there is a tunnel.
+    // Fired later, once the tunnel is open.
   }
 
   @Override

@@ -16,26 +16,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links that this node carries for others, which cannot reach each other: it connects to the
- * one on behalf of the other, and hands on bytes that it cannot read.
+ * Relays links between nodes that cannot reach each other. It connects to one node on behalf of the
+ * other, and forwards encrypted bytes.
  *
- * <p>Threads: confined to the cluster's event loop, but for {@link #count}.
+ * <p>Threads: confined to the cluster's event loop, except for {@link #count}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
 final class Tunnels {
 
   private static final Logger LOG = LoggerFactory.getLogger(Tunnels.class);
 
-  /** A link has up to nine, and some more while they are replaced. */
+  /** A link has up to nine connections, and more while they are replaced. */
   private static final int CONNECTIONS_MAX = 2 * 9;
 
-  /** Bytes that wait in each direction of a connection, before no more are read. */
+  /** The bytes buffered in each direction before reading pauses. */
   private static final WriteBufferWaterMark WATER_MARK =
       new WriteBufferWaterMark(64 << 10, 256 << 10);
 
   private static final byte[] READY = GreetingCodec.write(new Ready());
 
-  /** The two nodes of a link, and who has dialled. */
+  /** The dialer and the acceptor of a relayed link. */
   record Ends(UUID from, UUID to) {}
 
   private final Sockets sockets;
@@ -47,13 +47,13 @@ final class Tunnels {
 
   private volatile int count;
 
-  /** It was said in the log that there are too many. */
+  /** Whether reaching the limit has been logged. */
   private boolean isFull;
 
   /**
-   * Carries nothing yet.
+   * Starts without tunnels.
    *
-   * @param linksMax the most links that it carries at a time
+   * @param linksMax the maximum number of relayed links
    */
   Tunnels(Sockets sockets, Counts counts, int linksMax) {
     this.sockets = sockets;
@@ -61,16 +61,16 @@ final class Tunnels {
     this.linksMax = linksMax;
   }
 
-  /** Returns the links that are carried now. */
+  /** Returns the number of relayed links. */
   int count() {
     return count;
   }
 
   /**
-   * Leads a connection on to another node, or closes it.
+   * Opens a tunnel, or closes the connection if a limit is reached.
    *
-   * @param near the connection of the node that has asked for it
-   * @param address where the other one is
+   * @param near the connection from the requesting node
+   * @param address the destination's address
    */
   void open(Ends ends, FrameChannel near, InetSocketAddress address) {
     int present = connections.getOrDefault(ends, 0);
@@ -118,7 +118,7 @@ final class Tunnels {
     isFull = false;
   }
 
-  /** The near connection, until it leads somewhere: its other end waits. */
+  /** Owns the requesting connection, which must send nothing until the tunnel is open. */
   private record Waiting(Channel far) implements FrameChannel.Owner {
 
     @Override
