@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to call and how. Immutable; each {@code with} method returns a changed copy.
+ * A procedure call with its options. Immutable; each {@code with} method returns a changed copy.
  *
  * {@snippet :
  * client.call(
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param procedure the procedure
  * @param options the options
  * @param args the positional arguments: application values, see {@link
- *     io.starling.wamp.message.ValuePayload}; not to be changed until the future has completed
+ *     io.starling.wamp.message.ValuePayload}; do not change them until the future has completed
  * @param kwargs the keyword arguments
- * @param progressHandler who receives progressive results
+ * @param progressHandler receives the progressive results
  */
 public record CallRequest(
     String procedure,
@@ -35,30 +35,29 @@ public record CallRequest(
 
   private static final String IDEMPOTENT = "x_idempotent";
 
-  /** Returns a call without arguments and with no option set. */
+  /** Returns a call without arguments or options. */
   public static CallRequest to(String procedure) {
     return new CallRequest(procedure, CallOptions.DEFAULT, List.of(), Map.of(), Optional.empty());
   }
 
-  /** Returns this with these positional arguments. */
+  /** Sets the positional arguments. */
   public CallRequest withArgs(@Nullable Object... values) {
     return new CallRequest(procedure, options, Values.list(values), kwargs, progressHandler);
   }
 
-  /** Returns this with these positional arguments. */
+  /** Sets the positional arguments. */
   public CallRequest withArgs(List<?> values) {
     return new CallRequest(procedure, options, Values.list(values), kwargs, progressHandler);
   }
 
-  /** Returns this with these keyword arguments. */
+  /** Sets the keyword arguments. */
   public CallRequest withKwargs(Map<String, ?> values) {
     return new CallRequest(procedure, options, args, Values.map(values), progressHandler);
   }
 
   /**
-   * Returns this with a limit on the time; with progressive results, on the time between two of
-   * them. The router keeps it, or this client when the router does not announce {@code
-   * call_timeout}.
+   * Sets the call's timeout. With progressive results, it limits the time between two results. The
+   * router enforces it, or this client does if the router does not announce {@code call_timeout}.
    *
    * @param timeout at least a millisecond
    */
@@ -76,17 +75,17 @@ public record CallRequest(
   }
 
   /**
-   * Progressive results are welcome.
+   * Requests progressive results.
    *
    * @param handler receives them on the client's executor, one at a time and in order, all before
-   *     the call's future completes; what it throws is logged
+   *     the call's future completes; its exceptions are logged
    */
   public CallRequest withProgress(Consumer<CallResult> handler) {
     return new CallRequest(
         procedure, options.withReceiveProgress(true), args, kwargs, Optional.of(handler));
   }
 
-  /** The arguments are the first of several chunks; the others follow by {@link PendingCall}. */
+  /** Starts a progressive call. Send the remaining chunks through {@link PendingCall}. */
   public CallRequest withMoreChunks() {
     return with(options.withProgress(true));
   }
@@ -107,22 +106,19 @@ public record CallRequest(
     return options.isIdempotent() && !options.progress();
   }
 
-  /** The callee is told who called. */
+  /** Asks the router to disclose the caller to the callee. */
   public CallRequest withDiscloseMe() {
     return with(options.withDiscloseMe(true));
   }
 
-  /**
-   * Returns this with a key by which the router picks the callee, where the registration's policy
-   * does so.
-   */
+  /** Sets the key by which the router picks a callee, if the invocation policy uses one. */
   public CallRequest withRoutingKey(String key) {
     return with(options.withRoutingKey(key));
   }
 
   /**
-   * Returns this with custom options, whose names begin with {@code _} or {@code x_}. They replace
-   * earlier ones, but do not undo {@link #withIdempotent}.
+   * Sets custom options, whose names begin with {@code _} or {@code x_}. They replace earlier ones,
+   * but do not undo {@link #withIdempotent}.
    */
   public CallRequest withAttributes(Map<String, Object> attributes) {
     return with(
@@ -131,16 +127,13 @@ public record CallRequest(
                 FurtherOptions.CALL.checked(attributes), options.attributes(), IDEMPOTENT)));
   }
 
-  /**
-   * Returns this with arguments that the application has packed itself, in place of those set so
-   * far.
-   */
+  /** Replaces the arguments with a payload that the application has serialized itself. */
   public CallRequest withPassthru(PassthruPayload payload) {
     CallOptions changed = options.withPassthru(payload.attributes());
     return new CallRequest(procedure, changed, payload.args(), Map.of(), progressHandler);
   }
 
-  /** Returns this with these options in place of those set so far. */
+  /** Replaces all options. */
   public CallRequest with(CallOptions changed) {
     return new CallRequest(procedure, changed, args, kwargs, progressHandler);
   }

@@ -29,35 +29,33 @@ import java.util.concurrent.Executor;
  *         .build();
  * }
  *
- * @param urls where the router is, or several of one cluster, of which the client joins the first
- *     that lets it: {@code ws://host:port/path}, {@code wss://...}, {@code rs://host:port} (raw
- *     TCP), {@code rss://host:port} (raw TCP over TLS), {@code rs+unix:///path} or {@code
- *     ws+unix:///path} (Unix sockets; {@code ws+unix:///path:/x} asks for {@code /x} in place of
- *     {@code /ws})
+ * @param urls the URL of a router, or of several nodes of a cluster, which are tried in order:
+ *     {@code ws://host:port/path}, {@code wss://...}, {@code rs://host:port} (raw TCP), {@code
+ *     rss://host:port} (raw TCP over TLS), {@code rs+unix:///path} or {@code ws+unix:///path} (Unix
+ *     sockets; {@code ws+unix:///path:/x} requests {@code /x} instead of {@code /ws})
  * @param realm the realm to join
- * @param serializers the formats offered, the best one first; over raw sockets, where only one can
- *     be offered, the first
- * @param authentications the methods offered, the best one first
- * @param authrole the role asked for; usually none, and the router gives one
+ * @param serializers the formats to offer, in order of preference; raw sockets offer only the first
+ * @param authentications the methods to offer, in order of preference
+ * @param authrole the requested role; usually empty, so that the router assigns one
  * @param channelBinding how logins are bound to the TLS connection
- * @param agent what the client calls itself, default {@code starling-client}
- * @param timing how long things may take
- * @param limits how much may wait, and how long messages may be
- * @param trust which routers are trusted over TLS, default the system's authorities
+ * @param agent the agent name that is sent in HELLO, default {@code starling-client}
+ * @param timing the timeouts
+ * @param limits the queue and message size limits
+ * @param trust which routers are trusted over TLS, default the JVM's trust store
  * @param compression whether WebSocket compression is offered, default no
- * @param resumable whether a session whose connection is lost goes on over another one, where the
- *     router keeps it, default no
- * @param reconnect what follows when a session ends; default nothing, and with several routers the
- *     client joins the next one, for ever
- * @param listener hears of the life of sessions
- * @param executor runs handlers and completes futures; default a virtual thread each
- * @param loops the threads that do the I/O; default one of its own, which ends with the client
- * @param certificate what the client shows to routers over TLS, default nothing
- * @param proxy the HTTP proxy on the way, default none; Unix sockets need none
+ * @param resumable whether a session resumes after a lost connection, if the router keeps it,
+ *     default no
+ * @param reconnect how to reconnect when a session ends; default never with one URL, and without
+ *     limit with several
+ * @param listener receives session lifecycle events
+ * @param executor runs handlers and completes futures; default a virtual thread for each task
+ * @param loops the I/O threads; default one thread that ends with the client
+ * @param certificate the client certificate for mutual TLS, default none
+ * @param proxy the HTTP proxy, default none; Unix sockets ignore it
  * @param mapper maps records and other objects to and from payloads, default a shared one
  * @param recovering whether the client {@linkplain Builder#recovering recovers} from a lost
  *     session, default no
- * @param errorMessages who gets the message of an exception that a procedure throws, default no one
+ * @param errorMessages which callers get the message of a procedure's exception, default none
  */
 @SuppressWarnings("exports") // Only programs that use Jackson need to read it.
 public record ClientConfig(
@@ -83,7 +81,7 @@ public record ClientConfig(
     boolean recovering,
     ErrorMessages errorMessages) {
 
-  /** Checks and copies the lists. */
+  /** Validates and copies the lists. */
   public ClientConfig {
     urls = List.copyOf(urls);
     if (urls.isEmpty()) {
@@ -103,20 +101,20 @@ public record ClientConfig(
     }
   }
 
-  /** Returns the first router. */
+  /** Returns the first router's URL. */
   public URI url() {
     return urls.getFirst();
   }
 
   /**
-   * How long things may take.
+   * The client's timeouts.
    *
-   * @param connect from the first packet to WELCOME, default 10 s for each router
-   * @param ping how long the router may be silent before it is pinged, default 30 s, zero for never
-   * @param close how long to wait for the answers to publications and to GOODBYE, default 5 s
-   * @param pong how long the router may then stay silent until the connection is given up, default
-   *     as long as before the ping
-   * @param drain how long closing waits for running invocations, default not at all
+   * @param connect the time from the first packet to WELCOME, default 10 s for each router
+   * @param ping the idle time before the router is pinged, default 30 s; zero disables pings
+   * @param close how long to wait for the replies to publications and to GOODBYE, default 5 s
+   * @param pong the idle time after a ping before the connection is closed; defaults to {@code
+   *     ping}
+   * @param drain how long closing waits for running invocations, default zero
    */
   public record Timing(
       Duration connect, Duration ping, Duration close, Duration pong, Duration drain) {
@@ -125,7 +123,7 @@ public record ClientConfig(
     public static final Timing DEFAULT =
         new Timing(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofSeconds(5));
 
-    /** Checks the bounds. */
+    /** Validates the durations. */
     public Timing {
       if (drain.isNegative()) {
         throw new IllegalArgumentException(
@@ -147,32 +145,32 @@ public record ClientConfig(
       }
     }
 
-    /** Closes without waiting for running invocations. */
+    /** Creates timeouts with a drain time of zero. */
     public Timing(Duration connect, Duration ping, Duration close, Duration pong) {
       this(connect, ping, close, pong, Duration.ZERO);
     }
 
-    /** Gives a silent router as long again after the ping. */
+    /** Creates timeouts in which {@code pong} equals {@code ping}. */
     public Timing(Duration connect, Duration ping, Duration close) {
       this(connect, ping, close, ping);
     }
   }
 
-  /** Begins a configuration with the defaults: all serializers, anonymous, no reconnect. */
+  /** Returns a builder with the defaults: all serializers, anonymous login, no reconnection. */
   public static Builder builder(String url, String realm) {
     return builder(List.of(url), realm);
   }
 
   /**
-   * Begins a configuration for the routers of a cluster. The client joins the first one that can be
-   * reached and lets it, and the next one when it loses its session.
+   * Returns a builder for the routers of a cluster. The client joins the first router that is
+   * reachable and accepts it, and fails over to the next when it loses its session.
    */
   public static Builder builder(List<String> urls, String realm) {
     return new Builder(urls.stream().map(URI::create).toList(), realm);
   }
 
   /**
-   * Begins the configuration that we recommend for new programs. It is {@linkplain
+   * Returns a builder with the recommended settings for new programs. The client is {@linkplain
    * Builder#recovering recovering}, sends error messages {@linkplain ErrorMessages#WORKERS to tasks
    * and consumers} and {@linkplain Builder#drainTimeout drains} for five seconds when it closes, as
    * the TypeScript and Python clients do.
@@ -183,7 +181,7 @@ public record ClientConfig(
     return builder;
   }
 
-  /** HELLO with what the methods add to {@code authextra}. */
+  /** Builds HELLO, with {@code extra} as its {@code authextra}. */
   Hello hello(Map<String, Object> extra) {
     Optional<String> authid =
         authentications.stream().flatMap(method -> method.authid().stream()).findFirst();
@@ -200,7 +198,7 @@ public record ClientConfig(
             .withResume(resumable ? ResumeRequest.NEW : null));
   }
 
-  /** Collects a configuration. Belongs to one thread. */
+  /** Builds a configuration. Not thread-safe. */
   public static final class Builder {
 
     private final List<URI> urls;
@@ -233,29 +231,29 @@ public record ClientConfig(
       this.reconnect = urls.size() > 1 ? ReconnectPolicy.forever() : ReconnectPolicy.never();
     }
 
-    /** Offers these formats, the best one first. */
+    /** Sets the serializers to offer, in order of preference. */
     public Builder serializers(SerializerFormat... formats) {
       serializers = List.of(formats);
       return this;
     }
 
-    /** Offers these methods, the best one first. */
+    /** Sets the authentication methods to offer, in order of preference. */
     public Builder authentication(Authentication... methods) {
       authentications = List.of(methods);
       return this;
     }
 
-    /** Asks for a role. */
+    /** Requests a role. */
     public Builder authrole(String role) {
       authrole = Optional.of(role);
       return this;
     }
 
     /**
-     * Binds logins to the TLS connection, so that nobody in between can pass them on: {@code
-     * cryptosign} by {@code tls-exporter}, {@code wamp-scram} by that or {@code
-     * tls-server-end-point}. Other methods are refused, and so are connections and routers that do
-     * not have it.
+     * Binds logins to the TLS connection, so that a man in the middle cannot relay them. {@code
+     * cryptosign} supports {@code tls-exporter}, and {@code wamp-scram} also supports {@code
+     * tls-server-end-point}. The client refuses methods, connections and routers that lack the
+     * binding.
      *
      * @param type one of {@link ChannelBinding#TYPES}
      */
@@ -264,19 +262,19 @@ public record ClientConfig(
       return this;
     }
 
-    /** Calls the client so. */
+    /** Sets the agent name that is sent in HELLO. */
     public Builder agent(String name) {
       agent = name;
       return this;
     }
 
-    /** Sets all times. */
+    /** Sets all timeouts. */
     public Builder timing(Timing times) {
       timing = times;
       return this;
     }
 
-    /** Sets the time to connect and join. */
+    /** Sets the timeout for connecting and joining. */
     public Builder connectTimeout(Duration timeout) {
       timing = new Timing(timeout, timing.ping(), timing.close(), timing.pong(), timing.drain());
       return this;
@@ -287,7 +285,7 @@ public record ClientConfig(
       return connectTimeout(Durations.parse(timeout));
     }
 
-    /** Sets the silence after which the router is pinged; zero for never. */
+    /** Sets the idle time before the router is pinged; zero disables pings. */
     public Builder pingInterval(Duration interval) {
       return pingInterval(interval, interval);
     }
@@ -298,10 +296,10 @@ public record ClientConfig(
     }
 
     /**
-     * Sets how soon a dead line is noticed.
+     * Sets how soon a dead connection is detected.
      *
-     * @param interval the silence after which the router is pinged, zero for never
-     * @param timeout how long it may then stay silent
+     * @param interval the idle time before the router is pinged; zero disables pings
+     * @param timeout the idle time after a ping before the connection is closed
      */
     public Builder pingInterval(Duration interval, Duration timeout) {
       timing = new Timing(timing.connect(), interval, timing.close(), timeout, timing.drain());
@@ -328,19 +326,19 @@ public record ClientConfig(
       return drainTimeout(Durations.parse(timeout));
     }
 
-    /** Sets the bounds. */
+    /** Sets the queue and message size limits. */
     public Builder limits(ClientLimits bounds) {
       limits = bounds;
       return this;
     }
 
-    /** Trusts these routers over TLS. */
+    /** Sets which TLS server certificates are trusted. */
     public Builder trust(TlsTrust routers) {
       trust = routers;
       return this;
     }
 
-    /** Shows a certificate to routers that ask for one. */
+    /** Sets the client certificate for mutual TLS. */
     public Builder certificate(ClientCertificate shown) {
       certificate = Optional.of(shown);
       return this;
@@ -365,9 +363,9 @@ public record ClientConfig(
     }
 
     /**
-     * Asks the router to keep the session when its connection is lost. The client then connects
-     * again and the session goes on: nothing is lost, and requests and handlers notice nothing but
-     * the delay. What the router does not keep is left to the {@link #reconnect} policy.
+     * Enables session resumption. If the connection is lost, the router keeps the session and the
+     * client reconnects to it. No message is lost, and requests and handlers see only a delay. If
+     * the router has not kept the session, the {@link #reconnect} policy applies.
      */
     public Builder resumable() {
       resumable = true;
@@ -408,7 +406,7 @@ public record ClientConfig(
       return this;
     }
 
-    /** Comes back by this policy when a session ends. */
+    /** Sets the policy for reconnecting after a session ends. */
     public Builder reconnect(ReconnectPolicy policy) {
       reconnect = policy;
       return this;
@@ -424,22 +422,22 @@ public record ClientConfig(
       return this;
     }
 
-    /** Tells of the life of sessions. */
+    /** Sets the listener for session lifecycle events. */
     public Builder listener(SessionListener sessions) {
       listener = sessions;
       return this;
     }
 
     /**
-     * Runs handlers and completes futures here. An executor that runs tasks in the calling thread
-     * is fastest, and nothing run by it may block: it runs on the event loop.
+     * Sets the executor that runs handlers and completes futures. A direct executor is fastest, but
+     * its tasks run on the event loop and must not block.
      */
     public Builder executor(Executor tasks) {
       executor = Optional.of(tasks);
       return this;
     }
 
-    /** Does the I/O on threads that clients share. */
+    /** Sets I/O threads that several clients can share. */
     public Builder loops(ClientLoops shared) {
       loops = Optional.of(shared);
       return this;

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of a client: its link, the books that outlive a link, and coming back after one was
- * lost.
+ * A client's lifecycle: its link, the subscriptions and registrations that outlive a link, and
+ * reconnection.
  *
  * <pre>
  *   start           joined            ended, to be retried
@@ -53,7 +53,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     CLOSED
   }
 
-  /** How soon the client tries to go on with a session: at first the loss is likely to be short. */
+  /** The backoff for resuming a session. It starts fast, because most outages are short. */
   private static final ReconnectPolicy RETURN =
       new ReconnectPolicy(Duration.ofMillis(50), Duration.ofSeconds(5), Integer.MAX_VALUE);
 
@@ -152,7 +152,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     return loop.nowNanos();
   }
 
-  /** Returns the present session, empty while there is none. */
+  /** Returns the current session, or empty if there is none. */
   Optional<SessionInfo> session() {
     return Optional.ofNullable(session);
   }
@@ -162,12 +162,12 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     return monitor.state();
   }
 
-  /** Completes when the client is closed for good. */
+  /** Completes when the client is permanently closed. */
   CompletableFuture<@Nullable Void> closed() {
     return closed;
   }
 
-  /** Connects for the first time; the future tells how that went. */
+  /** Makes the first connection, and returns its outcome. */
   CompletableFuture<@Nullable Void> start() {
     if (!loop.execute(this::connect)) {
       dispatcher.fail(firstJoin, new ConnectionException("the client's event loops are closed"));
@@ -175,14 +175,12 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     return firstJoin;
   }
 
-  /**
-   * Runs a task on the loop, after the requests made before it; never when the client is closed.
-   */
+  /** Runs a task on the loop, after all earlier requests. A closed client drops it. */
   void execute(Runnable task) {
     mailbox.post(task::run);
   }
 
-  /** Runs a task like {@code execute}, unless too many wait; returns whether it was taken. */
+  /** Like {@code execute}, but returns false if the mailbox is full. */
   boolean offer(Runnable task) {
     return mailbox.offer(task::run);
   }
@@ -285,11 +283,11 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
             null));
   }
 
-  /** Leaves the realm and closes the client for good; the future completes when that is done. */
+  /** Leaves the realm and closes the client permanently. */
   CompletableFuture<@Nullable Void> close(String reason) {
     Lane closer = Lane.current();
     boolean drains = !config.timing().drain().isZero();
-    // Not by the mailbox, which stands still while the router reads nothing.
+    // Bypasses the mailbox, which stalls while the router is not reading.
     if (!loop.execute(drains ? () -> drain(Uri.of(reason), closer) : this::limitClosing)) {
       dispatcher.complete(closed, null);
     } else if (!drains) {
@@ -558,7 +556,9 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     mailbox.wake();
   }
 
-  /** An unknown realm can return if the client has been in it. Otherwise its name is wrong. */
+  /**
+   * Retries an unknown realm only if the client has joined it before. Otherwise its name is wrong.
+   */
   private ReconnectPolicy policyAfter(SessionEnd end) {
     if (everJoined) {
       return config.reconnect();

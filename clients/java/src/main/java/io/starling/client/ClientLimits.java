@@ -1,21 +1,19 @@
 package io.starling.client;
 
 /**
- * The bounds of a client.
+ * A client's queue and message size limits.
  *
- * @param messageBytes the longest message accepted from the router, 512 to 16 MiB, the default is
- *     all 16 MiB, as routers send them; over raw sockets rounded up to a power of two
- * @param outboundBytes how much may wait to leave before further requests are held back, default 1
- *     MiB
- * @param requestsWaiting how many requests may be held back before further ones fail, default
- *     100,000
- * @param eventsWaiting how many events may wait for the handler of one subscription before further
- *     ones are dropped, and how many progressive results or chunks may wait for the consumer of one
- *     call before that call is given up; default 65,536
- * @param invocationsOpen how many invocations may wait for their answer before further ones are
- *     answered with {@code wamp.error.unavailable}, default 100,000
- * @param eventBytesWaiting how much may wait for the handler of one subscription before further
- *     events are dropped: their arguments as they came, and 256 bytes each; default no bound
+ * @param messageBytes the largest message accepted from the router, 512 bytes to 16 MiB. The
+ *     default is 16 MiB, which routers can send. Raw sockets round it up to a power of two
+ * @param outboundBytes the size of the send buffer, above which requests are queued; default 1 MiB
+ * @param requestsWaiting the number of queued requests above which new ones fail; default 100,000
+ * @param eventsWaiting the number of events queued for one subscription's handler above which
+ *     events are dropped. Also the number of progressive results or chunks queued for one call
+ *     above which the call fails. Default 65,536
+ * @param invocationsOpen the number of unanswered invocations above which new ones fail with {@code
+ *     wamp.error.unavailable}; default 100,000
+ * @param eventBytesWaiting the bytes queued for one subscription's handler above which events are
+ *     dropped. An event counts as its encoded arguments plus 256 bytes. Unlimited by default
  */
 public record ClientLimits(
     int messageBytes,
@@ -29,7 +27,7 @@ public record ClientLimits(
   public static final ClientLimits DEFAULT =
       new ClientLimits(16 << 20, 1 << 20, 100_000, 65_536, 100_000);
 
-  /** Checks the bounds. */
+  /** Validates the limits. */
   public ClientLimits {
     if (messageBytes < 512 || messageBytes > 16 << 20) {
       throw new IllegalArgumentException(
@@ -42,7 +40,7 @@ public record ClientLimits(
     requirePositive("eventBytesWaiting", eventBytesWaiting);
   }
 
-  /** Bounds the events that wait by their number alone. */
+  /** Creates limits with an unlimited {@code eventBytesWaiting}. */
   public ClientLimits(
       int messageBytes,
       int outboundBytes,
@@ -58,7 +56,7 @@ public record ClientLimits(
         Long.MAX_VALUE);
   }
 
-  /** Returns these bounds with another one for the bytes of events that wait. */
+  /** Returns a copy with another {@code eventBytesWaiting}. */
   public ClientLimits withEventBytesWaiting(long bytes) {
     return new ClientLimits(
         messageBytes, outboundBytes, requestsWaiting, eventsWaiting, invocationsOpen, bytes);

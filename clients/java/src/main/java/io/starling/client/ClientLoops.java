@@ -10,8 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that do the I/O of one or many clients. Whoever makes them closes them, after the
- * clients.
+ * The I/O threads of one or more clients. Their creator must close them, after the clients.
  *
  * {@snippet :
  * try (ClientLoops loops = ClientLoops.create(2)) {
@@ -29,7 +28,7 @@ public final class ClientLoops implements AutoCloseable {
     this.group = group;
   }
 
-  /** Makes loops on this many threads, which do not keep the process alive. */
+  /** Creates event loops on this many daemon threads. */
   public static ClientLoops create(int threads) {
     return new ClientLoops(
         new MultiThreadIoEventLoopGroup(
@@ -38,15 +37,15 @@ public final class ClientLoops implements AutoCloseable {
             Platform.ioHandlerFactory()));
   }
 
-  /** Uses a loop of Netty's that somebody else ends. */
-  @SuppressWarnings("exports") // Who has one knows Netty.
+  /** Wraps a Netty event loop, which its owner shuts down. */
+  @SuppressWarnings("exports") // Its callers already use Netty.
   public static ClientLoops on(EventLoop loop) {
     return new ClientLoops(loop);
   }
 
   /**
-   * Runs tasks on the threads that do the I/O, so they must not block. What they send leaves sooner
-   * than from another thread, which has to wake them first.
+   * Returns a scheduler for the I/O threads, whose tasks must not block. Their requests are sent
+   * sooner than those of other threads, which must first wake the event loop.
    */
   public ScheduledExecutorService scheduler() {
     return group;
@@ -56,7 +55,7 @@ public final class ClientLoops implements AutoCloseable {
     return group.next();
   }
 
-  /** Begins to end the threads; what is under way gets two seconds. */
+  /** Starts to shut down the threads. Pending work gets two seconds. */
   @Override
   public void close() {
     Future<?> ignored = group.shutdownGracefully(0, 2, TimeUnit.SECONDS);

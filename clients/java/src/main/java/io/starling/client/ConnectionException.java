@@ -3,8 +3,8 @@ package io.starling.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * There is no session: the connection could not be made, was lost, was closed by either side, or a
- * request found it closed. Unless {@link #isUnsent()}, the router may have acted on the request.
+ * The client has no session: the connection failed, was lost, or was closed by either side. Unless
+ * {@link #isUnsent()} is true, the router may have acted on the request.
  */
 public final class ConnectionException extends RuntimeException {
 

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings events and invocations to their handlers, and tells of what the router took away. Confined
- * to the home loop; the handlers run on the executor.
+ * Delivers events and invocations to their handlers, and reports revocations. Confined to the home
+ * loop; the handlers run on the executor.
  */
 final class Deliveries {
 
@@ -47,7 +47,7 @@ final class Deliveries {
     this.limits = limits;
   }
 
-  /** An event; one that comes after its subscription ended is dropped. */
+  /** Drops an event that arrives after its subscription has ended. */
   void deliver(Link link, io.starling.wamp.message.Event message) {
     List<Subscription> members = subscriptions.members(message.subscription());
     if (members.isEmpty()) {
@@ -57,7 +57,7 @@ final class Deliveries {
     MessageArguments arguments;
     try {
       arguments = MessageArguments.of(message.payload(), link, core.mapper());
-    } catch (ProtocolViolation unreadable) { // By its publisher's fault, not the router's.
+    } catch (ProtocolViolation unreadable) { // The publisher's fault, not the router's.
       LOG.atWarn()
           .addKeyValue("uri", members.getFirst().topic())
           .addKeyValue("error", unreadable.text())
@@ -215,7 +215,7 @@ final class Deliveries {
     return revocation.reason() == null ? "revoked by the router" : revocation.reason();
   }
 
-  /** For invocations that were refused at once. */
+  /** A no-op listener for refused invocations. */
   private static final class Nobody implements InvocationListener {
 
     @Override

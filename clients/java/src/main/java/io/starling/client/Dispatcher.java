@@ -6,15 +6,15 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the user's code on the user's executor. When that takes no more tasks, the task runs where
- * it is: late completions must not be lost.
+ * Runs application code on the application's executor. A rejected task runs on the calling thread,
+ * so that late completions are not lost.
  *
  * @param executor runs handlers and completes futures
- * @param waitingMax how many tasks may wait in one lane
+ * @param waitingMax the maximum number of queued tasks in one lane
  */
 record Dispatcher(Executor executor, int waitingMax) {
 
-  /** Runs all where it is. */
+  /** Runs each task on the calling thread. */
   static final Dispatcher INLINE = new Dispatcher(Runnable::run, Integer.MAX_VALUE);
 
   void run(Runnable task) {

@@ -1,6 +1,6 @@
 package io.starling.client;
 
-/** Who learns why a procedure has failed. The application's own errors reach every caller. */
+/** Which callers see why a procedure failed. The application's own errors reach every caller. */
 public enum ErrorMessages {
   /** No caller gets an exception's message. Every {@link WampException} is passed on whole. */
   WAMP_ERRORS,
@@ -11,6 +11,6 @@ public enum ErrorMessages {
    */
   WORKERS,
 
-  /** Every caller gets both. */
+  /** Every caller gets an exception's message, and the router's message about a nested request. */
   ALL
 }

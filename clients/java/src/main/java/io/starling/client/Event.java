@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * An event that a subscription received.
  *
- * @param subscription the subscription it came by
+ * @param subscription the receiving subscription
  * @param topic the topic published to
- * @param publication the id of the publication; the same in all subscriptions that receive it
- * @param details publisher, when disclosed, and whether the event was retained
+ * @param publication the publication id, which is the same for all subscribers
+ * @param details the publisher, if disclosed, and whether the event was retained
  * @param args the positional arguments, may hold nulls
  * @param kwargs the keyword arguments, may hold null values
- * @param size how many bytes the arguments had as they came
+ * @param size the encoded size of the arguments, in bytes
  */
 public record Event(
     Subscription subscription,

@@ -12,7 +12,7 @@ public interface EventHandler {
   /**
    * Handles an event.
    *
-   * @throws Exception is logged; the subscription goes on
+   * @throws Exception is logged, and the subscription continues
    */
   void handle(Event event) throws Exception;
 

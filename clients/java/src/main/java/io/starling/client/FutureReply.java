@@ -10,11 +10,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the end of a request into the end of a future. Confined to the home loop; the future is
- * completed on the executor.
+ * Completes a future with a request's outcome. Confined to the home loop; the future is completed
+ * on the executor.
  *
- * @param <R> the positive reply
- * @param <T> what the future gives
+ * @param <R> the success reply
+ * @param <T> the future's value
  */
 final class FutureReply<R extends Message, T extends @Nullable Object>
     implements RequestListener<R> {
@@ -26,10 +26,10 @@ final class FutureReply<R extends Message, T extends @Nullable Object>
   private final Runnable onRefusal;
 
   /**
-   * Makes a listener.
+   * Creates a listener.
    *
-   * @param onAnswer called on the loop when the request succeeds; returns what the future gives
-   * @param onRefusal called on the loop when the request was refused
+   * @param onAnswer called on the loop if the request succeeds; returns the future's value
+   * @param onRefusal called on the loop if the request is refused
    */
   FutureReply(
       Dispatcher dispatcher,

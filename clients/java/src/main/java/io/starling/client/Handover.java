@@ -93,7 +93,7 @@ final class Handover {
     }
   }
 
-  /** Gives up the new session, if it has not taken over yet. */
+  /** Drops the new session, if it has not taken over yet. */
   void cancel() {
     Link unused = successor;
     successor = null;

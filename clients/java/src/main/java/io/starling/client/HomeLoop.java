@@ -2,22 +2,22 @@ package io.starling.client;
 
 import java.time.Duration;
 
-/** The one thread that a client's state lives on, with its clock. */
+/** The single thread that owns a client's state, and its clock. */
 interface HomeLoop {
 
-  /** Runs a task on the loop, soon; from any thread. False when the loop has ended. */
+  /** Queues a task, from any thread. Returns false if the loop has shut down. */
   boolean execute(Runnable task);
 
-  /** Runs a task on the loop after a delay; only from the loop. */
+  /** Runs a task after a delay. Call it only on the loop. */
   Timer after(Duration delay, Runnable task);
 
-  /** Returns the time on the clock that all deadlines are measured by. */
+  /** Returns the time of the clock that all deadlines use. */
   long nowNanos();
 
-  /** A task that waits for its time. */
+  /** A scheduled task. */
   interface Timer {
 
-    /** Only from the loop; too late is no error. */
+    /** Call it only on the loop. Has no effect if the task has run. */
     void cancel();
   }
 }

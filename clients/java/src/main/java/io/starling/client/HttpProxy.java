@@ -4,19 +4,19 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * An HTTP proxy that connects a client with its router, by the method CONNECT.
+ * An HTTP proxy through which a client tunnels to its router with CONNECT.
  *
  * @param host its name or address
  * @param port its port
- * @param login the user and password that it asks for, {@code user:password}
+ * @param login the proxy credentials, as {@code user:password}
  */
 public record HttpProxy(String host, int port, Optional<String> login) {
 
   /**
-   * Reads a URL.
+   * Parses a proxy URL.
    *
    * @param url {@code http://host:port} or {@code http://user:password@host:port}
-   * @throws IllegalArgumentException when it is neither
+   * @throws IllegalArgumentException if the URL has another form
    */
   public static HttpProxy at(String url) {
     URI parts = URI.create(url);
@@ -29,7 +29,7 @@ public record HttpProxy(String host, int port, Optional<String> login) {
     return new HttpProxy(host, parts.getPort(), Optional.ofNullable(parts.getUserInfo()));
   }
 
-  /** Does not show the login. */
+  /** Omits the credentials. */
   @Override
   public String toString() {
     return host + ":" + port;

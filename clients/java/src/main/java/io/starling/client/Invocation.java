@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of one of our procedures, to be answered by its {@link InvocationHandler}. May be used
- * from any thread; it ends with the answer.
+ * An incoming call, which an {@link InvocationHandler} answers. It ends with the response, and may
+ * be used from any thread.
  *
  * {@snippet :
  * client.register("com.shop.count", invocation -> {
@@ -53,21 +53,18 @@ public final class Invocation {
     return registration;
   }
 
-  /**
-   * Returns the procedure that was called; of a pattern registration, the one that the caller
-   * named.
-   */
+  /** Returns the URI that the caller called, even if the registration is a pattern. */
   public String procedure() {
     Uri called = details.procedure();
     return called == null ? registration.procedure() : called.text();
   }
 
-  /** Returns the positional arguments, may hold nulls. */
+  /** Returns the positional arguments, which may hold nulls. */
   public List<Object> args() {
     return args;
   }
 
-  /** Returns the keyword arguments, may hold null values. */
+  /** Returns the keyword arguments, which may hold null values. */
   public Map<String, Object> kwargs() {
     return kwargs;
   }
@@ -86,7 +83,7 @@ public final class Invocation {
     }
   }
 
-  /** Returns the caller, when disclosed, and what it can take. */
+  /** Returns the details, such as the caller, if disclosed, and whether it accepts progress. */
   public InvocationDetails details() {
     return details;
   }
@@ -129,7 +126,7 @@ public final class Invocation {
   /**
    * Sends a progressive result.
    *
-   * @return false when the caller takes none or too much waits to leave; nothing was sent then
+   * @return false if nothing was sent, because the caller accepts none or the send queue is full
    */
   public boolean progress(@Nullable Object... values) {
     return progress(Payload.of(Values.list(values), Map.of()));
@@ -138,49 +135,50 @@ public final class Invocation {
   /**
    * Sends a progressive result.
    *
-   * @return false when the caller takes none or too much waits to leave; nothing was sent then
+   * @return false if nothing was sent, because the caller accepts none or the send queue is full
    */
   public boolean progress(Payload payload) {
     return details.receiveProgress() && run.progress(null, payload);
   }
 
   /**
-   * Sends a progressive result that the application has packed itself.
+   * Sends a progressive result that the application has serialized itself.
    *
-   * @return false when the caller takes none, the router does not do passthru or too much waits to
-   *     leave; nothing was sent then
+   * @return false if nothing was sent, because the caller accepts none, the router does not support
+   *     passthru, or the send queue is full
    */
   public boolean progress(PassthruPayload payload) {
     return details.receiveProgress() && run.progress(payload.attributes(), payload.payload());
   }
 
   /**
-   * Passes the result of another call on as a progressive result.
+   * Forwards the result of another call as a progressive result.
    *
-   * @return false if the caller accepts none or too much waits to be sent; nothing was sent then
+   * @return false if nothing was sent, because the caller accepts none or the send queue is full
    */
   public boolean progress(CallResult result) {
     return details.receiveProgress()
         && run.progress(Values.passthru(result), Values.payload(result));
   }
 
-  /** Returns whether nobody waits for the answer any more, or the caller wants it soon. */
+  /** Returns whether the call was canceled, has timed out or has lost its session. */
   public boolean isInterrupted() {
     return run.isInterrupted();
   }
 
   /**
-   * Completes when the caller cancels the call, its time is over, or the session ends. An answer
-   * given later does no harm; with {@link CancelMode#KILL} the caller still waits for it, best
-   * {@code wamp.error.canceled}.
+   * Completes when the caller cancels the call, the call times out, or the session ends. A later
+   * response is harmless. With {@link CancelMode#KILL}, the caller still waits for a response,
+   * which should be {@code wamp.error.canceled}.
    */
   public CompletionStage<CancelMode> interrupted() {
     return run.interrupted();
   }
 
   /**
-   * Receives the further chunks of a progressive call, of which these arguments are the first (see
-   * {@link InvocationDetails#progress()}). Chunks that came before are handed over first.
+   * Sets the consumer for the remaining chunks of a progressive call, whose first chunk is this
+   * invocation (see {@link InvocationDetails#progress()}). Chunks that have already arrived are
+   * delivered first.
    *
    * @param consumer called on the client's executor, one chunk at a time and in order
    */

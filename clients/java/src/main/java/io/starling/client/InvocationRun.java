@@ -24,20 +24,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of an invocation from the loop to its handler on the executor, and of the answer back.
- * The listener's methods are called on the home loop, the others from any thread.
+ * Passes an invocation from the loop to its handler on the executor, and sends the response. The
+ * listener's methods are called on the home loop, the others from any thread.
  */
 final class InvocationRun implements InvocationListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(InvocationRun.class);
 
-  /** What autobahn's callees answer when a procedure fails, so that callers know it. */
+  /** Autobahn's callees use this error for a failed procedure, so callers recognize it. */
   private static final Uri RUNTIME_ERROR = Uri.of("wamp.error.runtime_error");
 
-  /** With which the router tells whether a callee has got a call. */
+  /** The error keyword in which the router reports whether a call reached a callee. */
   private static final String DISPATCHED = "dispatched";
 
-  /** With which the router marks a consumer's call. */
+  /** The detail that marks a consumer's call. */
   private static final String CONSUMER = "x_consumer";
 
   private final ClientCore core;
@@ -179,8 +179,8 @@ final class InvocationRun implements InvocationListener {
   }
 
   /**
-   * Returns the keyword arguments of an error, without the router's word on another call that the
-   * procedure has made: a callee has got this one.
+   * Returns an error's keyword arguments without the router's {@code dispatched}. That describes a
+   * nested call, whereas this call did reach its callee.
    */
   private static Map<String, Object> keywords(WampException error) {
     if (!error.uri().startsWith("wamp.") || !error.kwargs().containsKey(DISPATCHED)) {

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to join a realm, with a login by each method that is offered. Confined to the home
- * loop; logins answer elsewhere.
+ * One attempt to join a realm, with a login for each offered method. Confined to the home loop;
+ * challenges are answered on the executor.
  */
 final class Joining {
 
@@ -23,9 +23,9 @@ final class Joining {
   private boolean isAnswering;
 
   /**
-   * Begins the logins.
+   * Starts the logins.
    *
-   * @throws IllegalArgumentException when the connection lacks what they have to be bound to
+   * @throws IllegalArgumentException if the connection lacks the configured channel binding
    */
   Joining(ClientConfig config, Transport transport) {
     this.config = config;
@@ -48,9 +48,9 @@ final class Joining {
   }
 
   /**
-   * Takes a challenge, and returns the login that has to answer it.
+   * Returns the login that must answer a challenge.
    *
-   * @throws IllegalArgumentException when it is none for us now
+   * @throws IllegalArgumentException if the method was not offered, or a challenge is pending
    */
   Login challenged(Challenge challenge) {
     Login login = logins.get(challenge.authMethod());
@@ -75,10 +75,10 @@ final class Joining {
   }
 
   /**
-   * Looks at what the router shows in return. Without a challenge one of the methods offered has to
-   * be content with that.
+   * Verifies the router's proof of identity in WELCOME. If there was no challenge, at least one
+   * offered method must accept the WELCOME.
    *
-   * @throws IllegalArgumentException when it is not the one that it should be
+   * @throws IllegalArgumentException if the verification fails
    */
   void welcomed(Welcome welcome) {
     Map<String, Object> shown = authExtra(welcome);

@@ -8,14 +8,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks one after another, in the order they were given, on an executor that runs many at a
- * time. Tasks may be given from any thread; those given by one thread keep their order.
+ * A serial executor on top of a concurrent one. Any thread can add tasks, and each thread's tasks
+ * run in order.
  */
 final class Lane {
 
   private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
 
-  /** Run before the executor's thread is given back. */
+  /** The number of tasks to run before releasing the executor's thread. */
   private static final int BATCH_MAX = 256;
 
   private static final ThreadLocal<@Nullable Lane> CURRENT = new ThreadLocal<>();
@@ -37,7 +37,7 @@ final class Lane {
     return size.get() == 0;
   }
 
-  /** Gives a task unless too many wait; false when they do. */
+  /** Adds a task, or returns false if the lane is full. */
   boolean offer(Runnable task) {
     if (size.get() >= dispatcher.waitingMax()) {
       return false;
@@ -46,7 +46,7 @@ final class Lane {
     return true;
   }
 
-  /** Gives a task that must not be refused, such as the end of a call. */
+  /** Adds a task even if the lane is full, for example the completion of a call. */
   void add(Runnable task) {
     waiting.add(task);
     if (size.getAndIncrement() == 0) {
@@ -70,7 +70,7 @@ final class Lane {
     }
   }
 
-  /** Also after an error, such as a failed assertion: the lane would stand still for ever. */
+  /** Also catches errors, such as a failed assertion, which would stall the lane permanently. */
   private static void run(Runnable task) {
     try {
       task.run();

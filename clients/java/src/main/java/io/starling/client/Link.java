@@ -40,15 +40,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One session with its connection, from the attempt to connect to the end. If the router keeps the
- * session when the connection is lost ({@code docs/internals/session-resumption.md}), others follow
- * the first one, and meanwhile there is none. Confined to the home loop.
+ * One session and its connection, from the connection attempt to the end. A resumable session
+ * ({@code docs/internals/session-resumption.md}) can have several connections in turn, and none in
+ * between. Confined to the home loop.
  */
 final class Link implements TransportListener, SessionObserver {
 
   private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
-  /** Who hears what the session receives. */
+  /** Receives the session's messages and lifecycle events. */
   interface Owner {
 
     void joined(Link link, SessionInfo session);
@@ -69,19 +69,19 @@ final class Link implements TransportListener, SessionObserver {
     /** Called when the session's node is about to stop, and the session stays open for now. */
     void askedToMove(Link link);
 
-    /** The connection is lost and the session is kept; false when that is not wanted any more. */
+    /** Called when a resumable session loses its connection. Returns whether to resume it. */
     boolean detached(Link link, @Nullable Throwable cause);
 
-    /** Returns the delay before an attempt to go on with the session, counted from 1. */
+    /** Returns the delay before a resumption attempt, counted from 1. */
     Duration returnDelay(int attempt);
 
-    /** Returns the way of an attempt to go on with the session, when it began by one of its own. */
+    /** Returns the connector for a resumption attempt. {@code own} opened the session. */
     Connector returnBy(Connector own, int attempt);
 
-    /** Called when the session goes on over another connection. */
+    /** Called when the session has resumed on a new connection. */
     void resumed(Link link);
 
-    /** Called when the link is over; called once, also when nothing ever came about. */
+    /** Called once when the link ends, even if it never connected. */
     void ended(Link link, SessionEnd end);
   }
 
@@ -172,7 +172,7 @@ final class Link implements TransportListener, SessionObserver {
     return isEstablished() && !isRetired;
   }
 
-  /** Keeps the session only for its calls and invocations. It is not resumed any more. */
+  /** Keeps the session only for its calls and invocations. It is no longer resumed. */
   void retire() {
     isRetired = true;
   }
@@ -207,7 +207,7 @@ final class Link implements TransportListener, SessionObserver {
     return resumption != null && transport == null && !over;
   }
 
-  /** Says GOODBYE after the answers to publications, or drops what is not yet a session. */
+  /** Sends GOODBYE once all publications are answered. Drops an unjoined or detached link. */
   void leave(Uri reason) {
     if (leaveTimer != null) {
       return;
@@ -362,7 +362,7 @@ final class Link implements TransportListener, SessionObserver {
     tryToReturn(null);
   }
 
-  /** Tries once more, after a while, unless the router has given the session up by now. */
+  /** Schedules a resumption attempt, unless the session would have expired by then. */
   private void tryToReturn(@Nullable Throwable cause) {
     Duration delay = owner.returnDelay(++returnAttempts);
     if (loop.nowNanos() + delay.toNanos() - returnDeadlineNanos >= 0) {
@@ -387,7 +387,7 @@ final class Link implements TransportListener, SessionObserver {
     }
   }
 
-  /** Another connection for the session; once the router has agreed it is as the first one. */
+  /** A resumption attempt. Once the router accepts it, it forwards all callbacks to the link. */
   private final class Return implements TransportListener {
 
     private final Resumption known;
@@ -506,7 +506,7 @@ final class Link implements TransportListener, SessionObserver {
     }
   }
 
-  /** Off the loop, because deriving a key takes its time. */
+  /** Runs off the loop, because key derivation is slow. */
   private void answer(Joining attempt, Login login, Challenge challenge) {
     try {
       Authenticate answer = login.answer(challenge);
@@ -523,7 +523,7 @@ final class Link implements TransportListener, SessionObserver {
     }
   }
 
-  /** Returns whether the router has shown what it has to; refuses the session otherwise. */
+  /** Verifies the router's proof of identity, and aborts the session if that fails. */
   private boolean isAccepted(Welcome welcome) {
     if (joining == null) {
       return true;

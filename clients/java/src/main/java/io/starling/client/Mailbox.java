@@ -8,10 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of requests from the user's threads to the home loop, in order. All that waits when the
- * loop comes by is handled in one go and leaves in one flush; while the connection cannot take
- * more, requests wait here. After {@link #close()} the loop may be gone, so whoever finds a request
- * then abandons it.
+ * Passes requests from application threads to the home loop, in order. The loop handles queued
+ * requests in batches, with one flush each. Requests stay queued while the connection is not
+ * writable. After {@link #close()} the loop may be gone, so any thread that finds a request
+ * abandons it.
  *
  * <p>{@link #offer} and {@link #post} may be called from any thread, the rest only on the loop.
  */
@@ -19,20 +19,18 @@ final class Mailbox {
 
   private static final Logger LOG = LoggerFactory.getLogger(Mailbox.class);
 
-  /** Handled before I/O gets its turn. */
+  /** The number of requests to handle before yielding to I/O. */
   private static final int BATCH_MAX = 1024;
 
-  /** Something for the loop to do. */
   interface Request {
 
     /** Called on the loop. */
     void run();
 
-    /** The client is closed: called instead of {@link #run}, from any thread. */
+    /** Called instead of {@link #run} if the client is closed, from any thread. */
     default void abandon() {}
   }
 
-  /** What the mailbox needs to know of its owner. */
   interface Owner {
 
     /** Returns whether more may be sent now. */
@@ -56,7 +54,7 @@ final class Mailbox {
     this.owner = owner;
   }
 
-  /** Posts a request unless too many wait; false when they do. */
+  /** Posts a request, or returns false if the mailbox is full. */
   boolean offer(Request request) {
     if (size.get() >= sizeMax) {
       return false;
@@ -65,7 +63,7 @@ final class Mailbox {
     return true;
   }
 
-  /** Posts what has a bound of its own, such as the answers to invocations. */
+  /** Ignores the size limit, for work that is bounded elsewhere, such as invocation responses. */
   void post(Request request) {
     waiting.add(request);
     size.incrementAndGet();
@@ -76,14 +74,14 @@ final class Mailbox {
     }
   }
 
-  /** The owner is ready again. */
+  /** Schedules the next batch, for example when the owner is ready again. */
   void wake() {
     if (scheduled.compareAndSet(false, true) && !loop.execute(this::drain)) {
       close();
     }
   }
 
-  /** Takes no more requests, and abandons those that wait; also when the loop was ended early. */
+  /** Abandons all queued and future requests. Also called if the loop has shut down early. */
   void close() {
     closed = true;
     abandonAll();
@@ -105,7 +103,7 @@ final class Mailbox {
     }
   }
 
-  /** One failing request must not keep the others from the router. */
+  /** One failing request must not block the others. */
   private static void run(Request request) {
     try {
       request.run();

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** A home loop that is an event loop of Netty. */
+/** A home loop backed by a Netty event loop. */
 record NettyLoop(EventLoop loop) implements HomeLoop {
 
   @Override

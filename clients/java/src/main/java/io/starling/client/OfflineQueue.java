@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The requests that wait for the next session, in order. Confined to the home loop. */
 final class OfflineQueue {
 
-  /** Half of the time for which a router recognizes a repeated publication. */
+  /** Half of the router's deduplication window for publications. */
   static final Duration AGE_MAX = Duration.ofMinutes(1);
 
   /**

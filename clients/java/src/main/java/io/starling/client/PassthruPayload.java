@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Arguments that the application has packed, and maybe encrypted, itself (WAMP, "Payload Passthru
- * Mode"): routers and this client hand them on unread. Received, they are the only argument of an
- * event, an invocation or a result, whose details have the attributes.
+ * Arguments that the application has serialized, and possibly encrypted, itself (WAMP's "Payload
+ * Passthru Mode"). Routers and this client forward them unparsed. The receiver gets the bytes as
+ * the only argument of an event, invocation or result, and the attributes in its details.
  *
  * {@snippet :
  * Passthru sealed = new Passthru("x_shop", "cbor", null, "key-7");
@@ -16,8 +16,8 @@ import java.util.Map;
  *     PublishRequest.to("com.shop.sold").withPassthru(new PassthruPayload(sealed, pack(book))));
  * }
  *
- * @param attributes what receivers need to know to unpack it
- * @param packed the packed arguments; not to be changed until they are sent
+ * @param attributes the metadata that receivers need to decode the payload
+ * @param packed the serialized arguments; do not change them until they are sent
  */
 @SuppressWarnings("ArrayRecordComponent") // Not for comparing.
 public record PassthruPayload(Passthru attributes, byte[] packed) {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call under way. May be used from any thread; it ends with its {@link #result()}.
+ * A call in progress. May be used from any thread; it ends with its {@link #result()}.
  *
  * {@snippet :
  * PendingCall call = client.start(CallRequest.to("com.shop.upload").withMoreChunks());
@@ -43,15 +43,17 @@ public final class PendingCall {
   }
 
   /**
-   * Returns the final result; fails with {@link WampException} when the procedure or the router
-   * answered with an error, and with {@link ConnectionException} when the session ended first.
-   * Cancelling it cancels the call with {@link CancelMode#KILLNOWAIT}.
+   * Returns the final result. It fails with {@link WampException} if the procedure or the router
+   * returns an error, and with {@link ConnectionException} if the session ends first. Cancelling it
+   * cancels the call with {@link CancelMode#KILLNOWAIT}.
    */
   public CompletableFuture<CallResult> result() {
     return result;
   }
 
-  /** Cancels the call; the result then fails with {@code wamp.error.canceled}, or comes before. */
+  /**
+   * Cancels the call. It fails with {@code wamp.error.canceled}, unless its result arrives first.
+   */
   public void cancel(CancelMode mode) {
     core.execute(
         () -> {
@@ -67,9 +69,9 @@ public final class PendingCall {
   }
 
   /**
-   * Sends a chunk of arguments, more follow.
+   * Sends a chunk of arguments that is not the last.
    *
-   * @return whether the call still took chunks
+   * @return whether the call accepted the chunk
    */
   public CompletableFuture<Boolean> send(@Nullable Object... args) {
     return send(Payload.of(Values.list(args), Map.of()), false);
@@ -78,7 +80,7 @@ public final class PendingCall {
   /**
    * Sends the last chunk of arguments.
    *
-   * @return whether the call still took chunks
+   * @return whether the call accepted the chunk
    */
   public CompletableFuture<Boolean> finish(@Nullable Object... args) {
     return send(Payload.of(Values.list(args), Map.of()), true);
@@ -87,8 +89,8 @@ public final class PendingCall {
   /**
    * Sends a chunk of arguments.
    *
-   * @param isLast whether no more follow
-   * @return whether the call still took chunks
+   * @param isLast whether this is the last chunk
+   * @return whether the call accepted the chunk
    */
   public CompletableFuture<Boolean> send(Payload chunk, boolean isLast) {
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
@@ -128,7 +130,7 @@ public final class PendingCall {
         new OfflineQueue.Entry(result, next -> sendIn(next, payload), core.nowNanos(), true));
   }
 
-  /** Ends the future after all progressive results were handled. */
+  /** Completes the future after all progressive results are handled. */
   private void end(Runnable completion) {
     if (progressLane == null) {
       core.dispatcher().run(completion);
@@ -221,12 +223,12 @@ public final class PendingCall {
       }
     }
 
-    /** Reads a result; null when it cannot be, and the call has failed. */
+    /** Parses a result. If it is malformed, fails the call and returns null. */
     private @Nullable CallResult read(Result message) {
       try {
         MessageArguments arguments = MessageArguments.of(message.payload(), source, core.mapper());
         return new CallResult(arguments.args(), arguments.kwargs(), message.details());
-      } catch (ProtocolViolation unreadable) { // By the callee's fault, not the router's.
+      } catch (ProtocolViolation unreadable) { // The callee's fault, not the router's.
         fail(
             new WampException(
                 WampException.Caused.of(WampUris.INVALID_ARGUMENT.text(), unreadable.text())));

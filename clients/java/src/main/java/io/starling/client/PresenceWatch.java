@@ -114,7 +114,7 @@ public final class PresenceWatch implements AutoCloseable {
             });
   }
 
-  /** An event outside a snapshot and a synced list is older than the next snapshot. */
+  /** Ignores events while neither loading nor synced, because the next snapshot is newer. */
   private void received(Event event) {
     Map<?, ?> batch = (Map<?, ?>) Objects.requireNonNull(event.value());
     if (isLoading) {
@@ -206,7 +206,7 @@ public final class PresenceWatch implements AutoCloseable {
     }
   }
 
-  /** A listener that fails must not keep the rest of a batch from the list. */
+  /** A listener's exception must not stop the rest of a batch from being applied. */
   private void report(Consumer<PresenceListener> call) {
     try {
       if (!isClosed) {

@@ -11,7 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to publish and how. Immutable; each {@code with} method returns a changed copy.
+ * An event to publish, with its options. Immutable; each {@code with} method returns a changed
+ * copy.
  *
  * {@snippet :
  * client.publish(PublishRequest.to("com.shop.sold").withArgs("book", 2).withRetain());
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param topic the topic
  * @param options the options
  * @param args the positional arguments: application values, see {@link
- *     io.starling.wamp.message.ValuePayload}; not to be changed until the future has completed
+ *     io.starling.wamp.message.ValuePayload}; do not change them until the future has completed
  * @param kwargs the keyword arguments
  */
 public record PublishRequest(
@@ -34,17 +35,17 @@ public record PublishRequest(
     return new PublishRequest(topic, ACKNOWLEDGED, List.of(), Map.of());
   }
 
-  /** Returns this with these positional arguments. */
+  /** Sets the positional arguments. */
   public PublishRequest withArgs(@Nullable Object... values) {
     return new PublishRequest(topic, options, Values.list(values), kwargs);
   }
 
-  /** Returns this with these positional arguments. */
+  /** Sets the positional arguments. */
   public PublishRequest withArgs(List<?> values) {
     return new PublishRequest(topic, options, Values.list(values), kwargs);
   }
 
-  /** Returns this with these keyword arguments. */
+  /** Sets the keyword arguments. */
   public PublishRequest withKwargs(Map<String, ?> values) {
     return new PublishRequest(topic, options, args, Values.map(values));
   }
@@ -55,29 +56,29 @@ public record PublishRequest(
   }
 
   /**
-   * Sets whether the router confirms or refuses the publication, which is the default. Without
-   * that, a refused event looks like an accepted one.
+   * Sets whether the router acknowledges the publication, which it does by default. Without an
+   * acknowledgement, a refused event looks like an accepted one.
    */
   public PublishRequest withAcknowledge(boolean isAcknowledged) {
     return with(options.withAcknowledge(isAcknowledged));
   }
 
-  /** The publisher receives the event too, when it is subscribed. */
+  /** Delivers the event to the publisher too, if it is subscribed. */
   public PublishRequest withPublisherIncluded() {
     return with(options.withExcludeMe(false));
   }
 
-  /** Subscribers are told who published. */
+  /** Asks the router to disclose the publisher to subscribers. */
   public PublishRequest withDiscloseMe() {
     return with(options.withDiscloseMe(true));
   }
 
-  /** The router keeps the event for later subscribers who ask for it. */
+  /** Retains the event for later subscribers that request it. */
   public PublishRequest withRetain() {
     return with(options.withRetain(true));
   }
 
-  /** Retains the event, and makes its acknowledgement wait for up to two disks, or for none. */
+  /** Retains the event, and sets whether the acknowledgement waits for up to two disk writes. */
   public PublishRequest withStored(boolean isStored) {
     return retaining(RetainedState.STORED, isStored);
   }
@@ -104,7 +105,7 @@ public record PublishRequest(
   }
 
   /**
-   * Only these subscribers may receive the event.
+   * Restricts which subscribers receive the event.
    *
    * @throws IllegalArgumentException if all lists are null, unless it is {@link Receivers#ALL}
    */
@@ -118,8 +119,8 @@ public record PublishRequest(
   }
 
   /**
-   * Returns this with custom options, whose names begin with {@code _} or {@code x_}. They replace
-   * earlier ones, but do not undo {@link #withStored}, {@link #withRevision} and {@link #withTtl}.
+   * Sets custom options, whose names begin with {@code _} or {@code x_}. They replace earlier ones,
+   * but do not undo {@link #withStored}, {@link #withRevision} and {@link #withTtl}.
    */
   public PublishRequest withAttributes(Map<String, Object> attributes) {
     return with(
@@ -132,16 +133,13 @@ public record PublishRequest(
                 TTL)));
   }
 
-  /**
-   * Returns this with arguments that the application has packed itself, in place of those set so
-   * far.
-   */
+  /** Replaces the arguments with a payload that the application has serialized itself. */
   public PublishRequest withPassthru(PassthruPayload payload) {
     PublishOptions changed = options.withPassthru(payload.attributes());
     return new PublishRequest(topic, changed, payload.args(), Map.of());
   }
 
-  /** Returns this with these options in place of those set so far. */
+  /** Replaces all options. */
   public PublishRequest with(PublishOptions changed) {
     return new PublishRequest(topic, changed, args, kwargs);
   }

@@ -7,20 +7,20 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * When a client that lost its session tries again: after a delay that doubles from attempt to
- * attempt up to a maximum, each drawn at random between its half and its whole, so that many
- * clients do not come back at once.
+ * The exponential backoff with which a client reconnects after losing its session. The delay
+ * doubles with each attempt, up to a maximum. Random jitter shortens it by up to half, so that
+ * clients do not all reconnect at once.
  *
- * @param initialDelay the delay before the first attempt, more than zero
- * @param maxDelay the longest delay, at least the initial one
- * @param maxAttempts how many attempts in a row are made, 0 for none; a session that was
- *     established starts the count anew
- * @param retriesFirstConnection whether a client that has not had a session yet also tries again
+ * @param initialDelay the delay before the first attempt; must be positive
+ * @param maxDelay the longest delay, at least {@code initialDelay}
+ * @param maxAttempts the maximum number of consecutive attempts, 0 for none; a new session resets
+ *     the count
+ * @param retriesFirstConnection whether the client also retries before its first session
  */
 public record ReconnectPolicy(
     Duration initialDelay, Duration maxDelay, int maxAttempts, boolean retriesFirstConnection) {
 
-  /** Checks the bounds. */
+  /** Validates the delays and the number of attempts. */
   public ReconnectPolicy {
     if (initialDelay.isNegative()
         || initialDelay.isZero()
@@ -42,12 +42,12 @@ public record ReconnectPolicy(
     this(initialDelay, maxDelay, maxAttempts, false);
   }
 
-  /** Never tries again: the client is closed when its session ends. */
+  /** Never reconnects: the client closes when its session ends. */
   public static ReconnectPolicy never() {
     return new ReconnectPolicy(Duration.ofMillis(1), Duration.ofMillis(1), 0);
   }
 
-  /** Tries for ever, first after half a second, at last every 30 seconds. */
+  /** Reconnects without limit, with delays that grow from half a second to 30 seconds. */
   public static ReconnectPolicy forever() {
     return new ReconnectPolicy(Duration.ofMillis(500), Duration.ofSeconds(30), Integer.MAX_VALUE);
   }
@@ -65,7 +65,7 @@ public record ReconnectPolicy(
   }
 
   /**
-   * Returns the delay before an attempt, or nothing when no more are made.
+   * Returns the delay before an attempt, or empty if no attempts are left.
    *
    * @param attempt counted from 1
    */

@@ -6,7 +6,8 @@ import io.starling.wamp.uri.MatchPolicy;
 import java.util.Map;
 
 /**
- * What to register and how. Immutable; each {@code with} method returns a changed copy.
+ * A procedure to register, with its options. Immutable; each {@code with} method returns a changed
+ * copy.
  *
  * {@snippet :
  * client.register(
@@ -24,26 +25,26 @@ public record RegisterRequest(String procedure, RegisterOptions options) {
     return new RegisterRequest(procedure, RegisterOptions.DEFAULT);
   }
 
-  /** The procedure is a pattern of this kind. */
+  /** Sets the match policy, to register a prefix or wildcard pattern. */
   public RegisterRequest withMatch(MatchPolicy match) {
     return with(options.withMatch(match));
   }
 
-  /** Several callees may register it; this policy picks one. */
+  /** Shares the registration among callees, and sets the policy that picks one for each call. */
   public RegisterRequest withInvoke(InvocationPolicy invoke) {
     return with(options.withInvoke(invoke));
   }
 
-  /** The callee wants to be told who called. */
+  /** Asks the router to disclose each caller to this callee. */
   public RegisterRequest withDiscloseCaller() {
     return with(options.withDiscloseCaller(true));
   }
 
   /**
-   * The router gives this callee no more invocations at a time. Only routers keep this bound, and
-   * not all do.
+   * Limits this callee's concurrent invocations. Only the router enforces the limit, and not all
+   * routers support it.
    *
-   * @param max 1 or more, 0 for no bound
+   * @param max 1 or more, or 0 for no limit
    */
   public RegisterRequest withConcurrency(int max) {
     if (max < 0) {
@@ -52,12 +53,12 @@ public record RegisterRequest(String procedure, RegisterOptions options) {
     return with(options.withConcurrency(max));
   }
 
-  /** Returns this with custom options, whose names begin with {@code _} or {@code x_}. */
+  /** Sets custom options, whose names begin with {@code _} or {@code x_}. */
   public RegisterRequest withAttributes(Map<String, Object> attributes) {
     return with(options.withAttributes(Map.copyOf(FurtherOptions.REGISTER.checked(attributes))));
   }
 
-  /** Returns this with these options in place of those set so far. */
+  /** Replaces all options. */
   public RegisterRequest with(RegisterOptions changed) {
     return new RegisterRequest(procedure, changed);
   }

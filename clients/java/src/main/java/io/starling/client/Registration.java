@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A registration that a client made. It lives until {@link #unregister()}, until the router takes
- * it away, or until the client is closed; after a reconnect it is made again, with a new id.
+ * A client's registration. It lasts until {@link #unregister()}, until the router revokes it, or
+ * until the client is closed. After a reconnect, it is restored with a new id.
  *
  * <p>May be used from any thread.
  */
@@ -23,7 +23,7 @@ public final class Registration {
     this.verbs = verbs;
   }
 
-  /** Returns what was asked for. */
+  /** Returns the original request. */
   public RegisterRequest request() {
     return request;
   }
@@ -33,19 +33,19 @@ public final class Registration {
     return request.procedure();
   }
 
-  /** Returns the id in the present session, 0 while there is none. */
+  /** Returns the id in the current session, or 0 if there is none. */
   public long id() {
     return id;
   }
 
-  /** Returns whether invocations are wanted; false for ever after the end. */
+  /** Returns true until the registration ends. */
   public boolean isActive() {
     return active;
   }
 
   /**
-   * Ends the registration. Invocations under way are still answered; the future completes when the
-   * router has confirmed that no more come.
+   * Ends the registration. Running invocations are still answered. The future completes when the
+   * router has confirmed that it sends no more.
    */
   public CompletableFuture<@Nullable Void> unregister() {
     active = false;

@@ -7,18 +7,17 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The book of a client's registrations, over all its sessions. Confined to the home loop. */
+/** Tracks a client's registrations across sessions. Confined to the home loop. */
 final class Registrations {
 
   private final Map<Long, Registration> byId = new HashMap<>();
   private final Set<Registration> wanted = new LinkedHashSet<>();
 
-  /** Returns those to be made again in a new session. */
+  /** Returns the registrations to restore in a new session. */
   List<Registration> wanted() {
     return List.copyOf(wanted);
   }
 
-  /** Returns whose invocations have this id, or null when nobody's. */
   @Nullable Registration get(long id) {
     return byId.get(id);
   }
@@ -28,7 +27,7 @@ final class Registrations {
     return Map.copyOf(byId);
   }
 
-  /** REGISTERED came. */
+  /** Handles REGISTERED. */
   void answered(Registration registration, long id) {
     byId.put(id, registration);
     registration.bind(id);
@@ -37,20 +36,18 @@ final class Registrations {
     }
   }
 
-  /** REGISTER was refused. */
+  /** Handles a refused REGISTER. */
   void refused(Registration registration) {
     wanted.remove(registration);
     registration.end();
   }
 
-  /**
-   * Called when the user wants it no more; its handler stays, because invocations may be under way.
-   */
+  /** Stops restoring a registration. It keeps its id, because invocations may be in flight. */
   void unwanted(Registration registration) {
     wanted.remove(registration);
   }
 
-  /** UNREGISTERED came, or the router took it away; returns whose it was, or null. */
+  /** Handles UNREGISTERED or a revocation. Returns the removed registration, or null. */
   @Nullable Registration removed(long id) {
     Registration registration = byId.remove(id);
     if (registration != null) {
@@ -60,7 +57,7 @@ final class Registrations {
     return registration;
   }
 
-  /** Called when the session is over; what was registered stays wanted. */
+  /** Called when the session ends. The registrations stay wanted. */
   void lost() {
     byId.values().forEach(registration -> registration.bind(0));
     byId.clear();

@@ -40,9 +40,9 @@ final class Restoration {
   private final IntFunction<Optional<Duration>> delays;
 
   /**
-   * Makes one.
+   * Creates the restoration of one client.
    *
-   * @param delays the delay before a further attempt, counted from 1; nothing when there is none
+   * @param delays the delay before a retry, counted from 1; empty if no retries are left
    */
   Restoration(
       Subscriptions subscriptions,
@@ -59,7 +59,7 @@ final class Restoration {
     this.delays = delays;
   }
 
-  /** Asks for all; completes when the router has answered each request once. */
+  /** Restores everything, and completes when the router has answered each request once. */
   CompletableFuture<Void> begin(Link joined) {
     List<Subscription> wanted = subscriptions.wanted();
     wanted.forEach(Subscription::reconnected);
@@ -193,7 +193,7 @@ final class Restoration {
         });
   }
 
-  /** Unless the user wants it no more, or this session is lost as well. */
+  /** Skips the retry if the registration or its session has ended. */
   private void registerAgain(Link joined, Registration registration, int attempt) {
     if (joined.isCurrent() && registration.isActive()) {
       joined.whenAttached(

@@ -13,12 +13,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What lets a session go on over another connection: the secret that the router gave, what was sent
- * and not acknowledged, and how much came. Confined to the home loop.
+ * The state for resuming a session on a new connection: the router's token, the unacknowledged
+ * messages, and the number of messages received. Confined to the home loop.
  */
 final class Resumption {
 
-  /** The detail of WELCOME that is a secret. */
+  /** The WELCOME detail that holds the secret resume token. */
   static final String TOKEN = "x_resume_token";
 
   /** The router acknowledges more often than this. */
@@ -39,9 +39,9 @@ final class Resumption {
   }
 
   /**
-   * Returns what the router offers in WELCOME, or null.
+   * Returns null if WELCOME does not offer resumption.
    *
-   * @param bytesHeldBack how much may be unacknowledged before requests are held back
+   * @param bytesHeldBack the unacknowledged bytes at which requests are held back
    */
   static @Nullable Resumption of(Welcome welcome, long bytesHeldBack) {
     Map<String, Object> details = welcome.details();
@@ -56,12 +56,12 @@ final class Resumption {
     return timeout;
   }
 
-  /** Returns what HELLO asks for on another connection. */
+  /** Returns the resume request for the HELLO on a new connection. */
   ResumeRequest request() {
     return new ResumeRequest(token, received.count());
   }
 
-  /** Sends a message of the session and keeps it; nothing is kept when this throws. */
+  /** Sends a session message, and keeps it for replay unless sending throws. */
   void send(EncodedMessage encoded, Transport transport) {
     transport.send(encoded);
     sent.add(encoded);
@@ -72,12 +72,12 @@ final class Resumption {
     return sent.size() >= UNACKNOWLEDGED_MESSAGES && sent.bytes() >= bytesHeldBack;
   }
 
-  /** Counts a message of the session; returns what the router is to be told, mostly nothing. */
+  /** Counts a session message. Returns the acknowledgement to send, or null if none is due. */
   @Nullable Received received(Message message) {
     return message.type().isOfSession() ? received.add(message) : null;
   }
 
-  /** The router has got so many messages; false when it cannot. */
+  /** Applies the router's count of received messages. Returns false if fewer were sent. */
   boolean acknowledged(long messages) {
     if (messages > sent.last()) {
       return false;
@@ -86,7 +86,9 @@ final class Resumption {
     return true;
   }
 
-  /** Sends again what the router has not got; false when it does not go on with this session. */
+  /**
+   * Replays the messages that the router lacks. Returns false unless WELCOME resumes the session.
+   */
   boolean resume(Welcome welcome, Transport transport) {
     Map<String, Object> details = welcome.details();
     if (welcome.session() != session

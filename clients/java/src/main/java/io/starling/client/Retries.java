@@ -124,7 +124,7 @@ final class Retries {
       outcome.completeExceptionally(refusals == 0 ? failure : afterEarlierAttempt(failure));
     }
 
-    /** A failure's claim that nothing has happened does not cover the earlier attempts. */
+    /** Corrects a failure that claims the request had no effect, as an earlier attempt may have. */
     private static Throwable afterEarlierAttempt(Throwable failure) {
       return switch (failure) {
         case WampException refusal -> refusal.afterLostAttempt();

@@ -4,8 +4,8 @@ import io.starling.client.transport.Connector;
 import java.util.List;
 
 /**
- * The routers that a client may join. An attempt to join tries each of them once, in their order,
- * and begins behind the one that was tried last. Confined to the home loop.
+ * The routers that a client can join. Each attempt to join tries each router once, in order, and
+ * starts after the router that was tried last. Confined to the home loop.
  */
 final class Routers {
 
@@ -27,16 +27,16 @@ final class Routers {
     return connectors.size();
   }
 
-  /** Returns whether this attempt has not tried all. */
+  /** Returns whether this attempt has untried routers. */
   boolean hasAnother() {
     return untried > 0;
   }
 
   /**
-   * Returns the router for an attempt to go on with a session: first its own one, then also others,
-   * which know the way if they are of one cluster.
+   * Returns the router for a resumption attempt: first the session's own, and then the others,
+   * which can reach the session if they are in the same cluster.
    *
-   * @param attempt from 1
+   * @param attempt counted from 1
    */
   Connector toReturn(Connector own, int attempt) {
     return connectors.get((connectors.indexOf(own) + attempt - 1) % connectors.size());

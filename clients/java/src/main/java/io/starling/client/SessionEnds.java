@@ -10,7 +10,7 @@ import java.util.Set;
 /** What the end of a session means for requests and for reconnecting. */
 final class SessionEnds {
 
-  /** ABORT reasons that a further attempt would meet again. */
+  /** ABORT reasons that a retry would only repeat. */
   private static final Set<Uri> FINAL_REASONS =
       Set.of(
           WampUris.INVALID_URI,
@@ -61,7 +61,6 @@ final class SessionEnds {
         && aborted.reason().equals(WampUris.NO_SUCH_REALM);
   }
 
-  /** Returns whether a further attempt makes sense. */
   static boolean isWorthRetrying(SessionEnd end, boolean isRecovering) {
     return switch (end) {
       case SessionEnd.Aborted aborted -> !FINAL_REASONS.contains(aborted.reason());

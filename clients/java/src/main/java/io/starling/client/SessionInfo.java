@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the router said in WELCOME.
+ * The session details from the router's WELCOME. A string is empty if the router omitted it.
  *
  * @param id the session id
  * @param realm the realm joined
- * @param authid who the client is, empty when the router did not say
- * @param authrole its role, empty when the router did not say
- * @param authmethod how it proved that, empty when the router did not say
- * @param authprovider who vouches for it, empty when the router did not say
- * @param agent the router's software, empty when it did not say
- * @param router the roles and features of the router
+ * @param authid the client's identity
+ * @param authrole the client's role
+ * @param authmethod the authentication method that was used
+ * @param authprovider the provider that authenticated the client
+ * @param agent the name of the router's software
+ * @param router the router's roles and features
  * @param serializer the format of this connection
- * @param details the details of WELCOME, but for the secret of a session that can be resumed
+ * @param details all details of WELCOME, except the secret resume token
  */
 public record SessionInfo(
     long id,

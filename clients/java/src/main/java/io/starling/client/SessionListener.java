@@ -3,27 +3,27 @@ package io.starling.client;
 import java.time.Duration;
 
 /**
- * Hears of the life of a client's sessions. Called on the client's executor, one call at a time, in
+ * Receives a client's session lifecycle events, on the client's executor, one at a time and in
  * order.
  */
 public interface SessionListener {
 
   /**
-   * Called when a session is established. After a reconnect all subscriptions and registrations
-   * were asked for again before, and have been answered. If a stopping node hands a recovering
-   * client over to another node, no {@link #lost} comes before it.
+   * Called when a session is established. After a reconnect, the router has already answered the
+   * requests that restore all subscriptions and registrations. If a stopping node hands a
+   * recovering client over to another node, no {@link #lost} comes before it.
    */
   default void joined(SessionInfo session) {}
 
   /**
-   * Called when the connection was lost, and the client tries to go on with the session over
-   * another one; {@link #resumed} follows, or {@link #lost} or {@link #closed}.
+   * Called when the connection is lost and the client tries to resume the session. The next call is
+   * {@link #resumed}, {@link #lost} or {@link #closed}.
    *
    * @param cause a {@link ConnectionException}
    */
   default void detached(RuntimeException cause) {}
 
-  /** Called when the session goes on over another connection; nothing was lost. */
+  /** Called when the session has resumed on a new connection, without losing messages. */
   default void resumed(SessionInfo session) {}
 
   /**
@@ -34,23 +34,23 @@ public interface SessionListener {
    */
   default void lost(RuntimeException cause, Duration delay) {}
 
-  /** Called when a subscription ended without our doing: revoked, or refused after a reconnect. */
+  /** Called when the router revokes a subscription, or refuses it after a reconnect. */
   default void subscriptionEnded(Subscription subscription, String reason) {}
 
-  /** Called when a registration ended without our doing: revoked, or refused after a reconnect. */
+  /** Called when the router revokes a registration, or refuses it after a reconnect. */
   default void registrationEnded(Registration registration, String reason) {}
 
   /**
-   * Called when an event was dropped, because too many wait for the handler of its subscription.
+   * Called when an event is dropped because its subscription's queue is full.
    *
-   * @param dropped how many of this subscription were dropped so far
+   * @param dropped the subscription's total of dropped events
    */
   default void eventDropped(Subscription subscription, long dropped) {}
 
   /**
-   * Called when the client is closed for good.
+   * Called when the client is permanently closed.
    *
-   * @param cause why; after {@link WampClient#close()} it says that the client left
+   * @param cause the reason; after {@link WampClient#close()}, it says that the client left
    */
   default void closed(RuntimeException cause) {}
 }

@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 
-/** Tells the user's listener what happens, one thing at a time, in order, on the executor. */
+/** Calls the application's session listener on the executor, one call at a time and in order. */
 final class SessionNews {
 
   private final SessionListener listener;
   private final Lane lane;
   private final Logger log;
 
-  /** Parts of the client itself, which hear on the home loop, and before the user. */
+  /** The client's own listeners, which run on the home loop, before the application's. */
   final Set<SessionListener> internal = ConcurrentHashMap.newKeySet();
 
   SessionNews(SessionListener listener, Lane lane, Logger log) {
@@ -41,7 +41,7 @@ final class SessionNews {
     lane.add(() -> listener.lost(cause, delay));
   }
 
-  /** The user hears only of the new session, because the client was never without one. */
+  /** Reports no loss to the application, because the client was never without a session. */
   void handedOver() {
     RuntimeException cause = new ConnectionException("the session has moved to another node");
     internal.forEach(part -> part.lost(cause, Duration.ZERO));
@@ -63,7 +63,7 @@ final class SessionNews {
     lane.add(() -> listener.registrationEnded(registration, reason));
   }
 
-  /** Left out when the listener is far behind: the next one tells a higher count. */
+  /** Skips the call if the listener's queue is full. The next call has the higher total. */
   void eventDropped(Subscription subscription, long dropped) {
     internal.forEach(part -> part.eventDropped(subscription, dropped));
     boolean accepted = lane.offer(() -> listener.eventDropped(subscription, dropped));

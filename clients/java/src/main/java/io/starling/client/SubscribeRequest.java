@@ -6,7 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What to subscribe to and how. Immutable; each {@code with} method returns a changed copy.
+ * A topic to subscribe to, with its options. Immutable; each {@code with} method returns a changed
+ * copy.
  *
  * {@snippet :
  * client.subscribe(
@@ -25,24 +26,22 @@ public record SubscribeRequest(String topic, SubscribeOptions options) {
     return new SubscribeRequest(topic, SubscribeOptions.DEFAULT);
   }
 
-  /** The topic is a pattern of this kind. */
+  /** Sets the match policy, to subscribe to a prefix or wildcard pattern. */
   public SubscribeRequest withMatch(MatchPolicy match) {
     return with(options.withMatch(match));
   }
 
-  /** The retained event is wanted first. */
+  /** Requests the retained events before the live ones. */
   public SubscribeRequest withRetained() {
     return with(options.withGetRetained(true));
   }
 
   /**
-   * Events of the past are wanted first: Starling has them for topics whose events are on disk.
-   * After a lost connection the subscription goes on behind the last event, and a slow handler
-   * misses none.
+   * Replays past events first, which Starling supports for durable topics. After a lost connection,
+   * the subscription continues after its last event, and a slow handler misses no events.
    *
-   * @param after a time such as {@code Instant.now().toString()}, which begins with the first event
-   *     then or later; the id of a publication or the detail {@code x_place} of an event, to begin
-   *     behind it; {@code now} or {@code earliest}
+   * @param after where to start: at a time, such as {@code Instant.now().toString()}; after a
+   *     publication id or an event's {@code x_place} detail; or at {@code now} or {@code earliest}
    */
   public SubscribeRequest withAfter(String after) {
     Map<String, Object> attributes = new HashMap<>(options.attributes());
@@ -51,8 +50,8 @@ public record SubscribeRequest(String topic, SubscribeOptions options) {
   }
 
   /**
-   * Returns this with custom options, whose names begin with {@code _} or {@code x_}. They replace
-   * earlier ones, but do not undo {@link #withAfter}.
+   * Sets custom options, whose names begin with {@code _} or {@code x_}. They replace earlier ones,
+   * but do not undo {@link #withAfter}.
    */
   public SubscribeRequest withAttributes(Map<String, Object> attributes) {
     return with(
@@ -61,12 +60,12 @@ public record SubscribeRequest(String topic, SubscribeOptions options) {
                 FurtherOptions.SUBSCRIBE.checked(attributes), options.attributes(), AFTER)));
   }
 
-  /** Returns whether it says where to begin. */
+  /** Returns whether the request has a start position. */
   boolean hasAfter() {
     return options.attributes().containsKey(AFTER);
   }
 
-  /** Returns this with these options in place of those set so far. */
+  /** Replaces all options. */
   public SubscribeRequest with(SubscribeOptions changed) {
     return new SubscribeRequest(topic, changed);
   }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A subscription that a client made. It lives until {@link #unsubscribe()}, until the router takes
- * it away, or until the client is closed; after a reconnect it is made again, with a new id.
+ * A client's subscription. It lasts until {@link #unsubscribe()}, until the router revokes it, or
+ * until the client is closed. After a reconnect, it is restored with a new id.
  *
  * <p>May be used from any thread.
  */
@@ -25,7 +25,7 @@ public final class Subscription {
 
   private static final Logger LOG = LoggerFactory.getLogger(Subscription.class);
 
-  /** About how much an event takes besides its arguments. */
+  /** An event's approximate size without its arguments. */
   private static final int EVENT_BYTES = 256;
 
   private final SubscribeRequest request;
@@ -49,7 +49,7 @@ public final class Subscription {
   /** Waits for the next SUBSCRIBED, because a load before that would leave another gap. */
   private @Nullable Gap deferredGap;
 
-  /** Counts the events that were dropped since the last accepted one, until the handler is told. */
+  /** Counts the events dropped since the last accepted one, until the gap is reported. */
   private @Nullable AtomicLong overflow;
 
   Subscription(
@@ -67,7 +67,7 @@ public final class Subscription {
     this.isSeparate = request.options().has(SubscribeOptions.SEPARATE);
   }
 
-  /** Returns what was asked for. */
+  /** Returns the original request. */
   public SubscribeRequest request() {
     return request;
   }
@@ -77,7 +77,7 @@ public final class Subscription {
     return request.topic();
   }
 
-  /** Returns the id in the present session, 0 while there is none. */
+  /** Returns the id in the current session, or 0 if there is none. */
   public long id() {
     return id;
   }
@@ -90,19 +90,19 @@ public final class Subscription {
     return Optional.ofNullable(startPosition);
   }
 
-  /** Returns whether events are wanted; false for ever after the end. */
+  /** Returns true until the subscription ends. */
   public boolean isActive() {
     return active;
   }
 
-  /** Returns about how many bytes the events have that the handler has not finished with. */
+  /** Returns the approximate size of the events that the handler has not finished. */
   public long waitingBytes() {
     return waitingBytes.get();
   }
 
   /**
-   * Ends the subscription. The handler is called no more from now on, except that a call under way
-   * goes on; the future completes when the router has confirmed it.
+   * Ends the subscription. The handler gets no more events, but a running call finishes. The future
+   * completes when the router has confirmed the request.
    */
   public CompletableFuture<@Nullable Void> unsubscribe() {
     active = false;
@@ -121,7 +121,7 @@ public final class Subscription {
     return lane;
   }
 
-  /** Has an event handled, unless too many or too many bytes wait; only on the home loop. */
+  /** Queues an event for the handler, or returns false if the queue is full. Home loop only. */
   boolean offer(Event event, long bytesMax, Consumer<Event> handle) {
     if (handler instanceof MapReplica) {
       handle.accept(event);
@@ -290,7 +290,7 @@ public final class Subscription {
     }
   }
 
-  /** Reports an event that found no room. Consecutive ones share a notice. */
+  /** Reports an event that was dropped from a full queue. Consecutive drops share a notice. */
   void overflowed() {
     if (!isRecovering) {
       return;

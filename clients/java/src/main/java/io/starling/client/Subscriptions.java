@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The book of a client's subscriptions, over all its sessions. The router knows one membership for
- * a topic and match policy however often a session subscribes, so several {@link Subscription}s may
- * share an id, and UNSUBSCRIBE is due for the last of them only.
+ * Tracks a client's subscriptions across sessions. The router keeps one membership for each topic
+ * and match policy, however often a session subscribes. Several {@link Subscription}s can therefore
+ * share an id, and only the last to end sends UNSUBSCRIBE.
  *
- * <p>Methods that return an id say that UNSUBSCRIBE is due for it. Confined to the home loop.
+ * <p>If a method returns an id, the caller must send UNSUBSCRIBE for it. Confined to the home loop.
  */
 final class Subscriptions {
 
@@ -31,13 +31,13 @@ final class Subscriptions {
 
   private final Map<Long, Membership> byId = new HashMap<>();
 
-  /** Of the memberships; a client may have a hundred thousand. */
+  /** An index of the memberships, because a client can have 100,000. */
   private final Map<Key, Set<Long>> ids = new HashMap<>();
 
   private final Set<Subscription> wanted = new LinkedHashSet<>();
   private final Map<Key, Integer> asked = new HashMap<>();
 
-  /** Those that the router has refused for now, and that wait for another attempt. */
+  /** Subscriptions that were temporarily refused, and wait for a retry. */
   private final Set<Subscription> postponed = new LinkedHashSet<>();
 
   /**
@@ -62,23 +62,23 @@ final class Subscriptions {
         || postponed.stream().anyMatch(other -> key(other).equals(key));
   }
 
-  /** Returns those to be made again in a new session. */
+  /** Returns the subscriptions to restore in a new session. */
   List<Subscription> wanted() {
     return List.copyOf(wanted);
   }
 
-  /** Returns those that an event with this id is for. */
+  /** Returns the subscriptions that share an id. */
   List<Subscription> members(long id) {
     Membership membership = byId.get(id);
     return membership == null ? List.of() : membership.members();
   }
 
-  /** SUBSCRIBE was sent. */
+  /** Records a sent SUBSCRIBE. */
   void asked(Subscription subscription) {
     asked.merge(key(subscription), 1, Integer::sum);
   }
 
-  /** SUBSCRIBED came, for a SUBSCRIBE with these options. */
+  /** Handles SUBSCRIBED, for a SUBSCRIBE with these options. */
   OptionalLong answered(Subscription subscription, SubscribeOptions options, Subscribed reply) {
     long id = reply.subscription();
     Key key = key(subscription);
@@ -123,7 +123,7 @@ final class Subscriptions {
     subscription.started();
   }
 
-  /** SUBSCRIBE was refused, and will be sent again. */
+  /** Handles a refused SUBSCRIBE that will be retried. */
   OptionalLong postponed(Subscription subscription) {
     forgetAsked(key(subscription));
     if (subscription.isActive()) {
@@ -133,13 +133,13 @@ final class Subscriptions {
     return releaseUnused(key(subscription));
   }
 
-  /** SUBSCRIBE was refused. */
+  /** Handles a permanently refused SUBSCRIBE. */
   OptionalLong refused(Subscription subscription) {
     forgetAsked(key(subscription));
     return remove(subscription);
   }
 
-  /** The user wants it no more. */
+  /** Ends a subscription. */
   OptionalLong remove(Subscription subscription) {
     wanted.remove(subscription);
     postponed.remove(subscription);
@@ -151,7 +151,7 @@ final class Subscriptions {
     return releaseUnused(key(subscription));
   }
 
-  /** The router took a subscription away; returns whose it was. They stay wanted. */
+  /** Removes a revoked membership and returns its subscriptions, which stay wanted. */
   List<Subscription> revoked(long id) {
     Membership membership = byId.get(id);
     if (membership == null) {
@@ -162,7 +162,7 @@ final class Subscriptions {
     return membership.members();
   }
 
-  /** Called when the session is over; what was subscribed stays wanted. */
+  /** Called when the session ends. The subscriptions stay wanted. */
   void lost() {
     byId.clear();
     ids.clear();
@@ -178,8 +178,8 @@ final class Subscriptions {
   }
 
   /**
-   * Drops a membership that nobody uses. While a SUBSCRIBE of the same key is under way it stays,
-   * because an UNSUBSCRIBE sent now would also end what that one is about to be told.
+   * Drops an unused membership. It stays while a SUBSCRIBE with the same key is in flight, because
+   * an UNSUBSCRIBE would also end the membership that this SUBSCRIBE gets.
    */
   private OptionalLong releaseUnused(Key key) {
     if (!asked.containsKey(key)) {

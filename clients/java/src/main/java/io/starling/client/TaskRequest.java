@@ -18,27 +18,27 @@ public record TaskRequest(
     return new TaskRequest(procedure, List.of(), Map.of(), Optional.empty(), Duration.ZERO);
   }
 
-  /** Returns this with these positional arguments. */
+  /** Sets the positional arguments. */
   public TaskRequest withArgs(@Nullable Object... values) {
     return withArgs(Values.list(values));
   }
 
-  /** Returns this with these positional arguments. */
+  /** Sets the positional arguments. */
   public TaskRequest withArgs(List<?> values) {
     return new TaskRequest(procedure, Values.list(values), kwargs, key, delay);
   }
 
-  /** Returns this with these keyword arguments. */
+  /** Sets the keyword arguments. */
   public TaskRequest withKwargs(Map<String, ?> values) {
     return new TaskRequest(procedure, args, Values.map(values), key, delay);
   }
 
-  /** Starts with the same user, procedure and key return the same task. */
+  /** Sets the idempotency key. Requests with the same user, procedure and key get the same task. */
   public TaskRequest withKey(String value) {
     return new TaskRequest(procedure, args, kwargs, Optional.of(value), delay);
   }
 
-  /** Returns this with a delay before the first attempt. A negative delay means now. */
+  /** Sets the delay before the first attempt. A negative delay means now. */
   public TaskRequest withDelay(Duration value) {
     return new TaskRequest(procedure, args, kwargs, key, value);
   }

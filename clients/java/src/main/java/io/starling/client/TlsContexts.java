@@ -78,7 +78,7 @@ final class TlsContexts {
   }
 
   private SslContext build() {
-    // Java's own, since logins cannot be bound to connections of others.
+    // Channel binding works only with the JDK's TLS provider.
     SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
     switch (trust) {
       case TlsTrust.Authorities ignored -> {}

@@ -5,31 +5,33 @@ import java.nio.file.Path;
 /** Which routers a client trusts over TLS. Immutable. */
 public sealed interface TlsTrust {
 
-  /** Routers with a certificate that the Java installation trusts. */
+  /** Trusts the certificates that the JVM's trust store accepts. */
   static TlsTrust system() {
     return new Authorities();
   }
 
   /**
-   * Routers with a certificate that one of these authorities signed.
+   * Trusts the certificates that one of the given CAs has signed.
    *
-   * @param pemFile certificates in PEM format
+   * @param pemFile the CA certificates, in PEM format
    */
   static TlsTrust authorities(Path pemFile) {
     return new AuthoritiesOf(pemFile);
   }
 
-  /** Any router whatsoever. For tests on one machine: who is in between reads and changes all. */
+  /**
+   * Trusts any router. Only for local tests: a man in the middle can read and change all traffic.
+   */
   static TlsTrust insecure() {
     return new Anybody();
   }
 
-  /** The authorities of the Java installation. */
+  /** The CAs in the JVM's trust store. */
   record Authorities() implements TlsTrust {}
 
-  /** The authorities of a file. */
+  /** The CAs in a PEM file. */
   record AuthoritiesOf(Path pemFile) implements TlsTrust {}
 
-  /** No check at all, neither of the certificate nor of the name in it. */
+  /** Verifies neither the certificate nor the host name. */
   record Anybody() implements TlsTrust {}
 }

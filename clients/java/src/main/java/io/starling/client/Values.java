@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Copies arguments where they enter, so that the caller may go on using its own list or map. */
+/** Makes defensive copies of arguments, so that the caller can reuse its lists and maps. */
 final class Values {
 
   private Values() {}

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What users ask for, as requests of the present session. The methods with a {@link Link} belong to
- * the home loop, the others may be called from any thread.
+ * Sends the application's requests in the current session. Methods that take a {@link Link} are
+ * confined to the home loop; the others may be called from any thread.
  */
 final class Verbs {
 
@@ -167,7 +167,7 @@ final class Verbs {
         .register(registration.request().options(), Uri.of(registration.procedure()), listener);
   }
 
-  /** Returns what the answer to a REGISTER means. */
+  /** Returns the listener for the reply to a REGISTER. */
   RequestListener<Registered> registering(
       Link link, Registration registration, CompletableFuture<Registration> future) {
     return reply(

@@ -41,23 +41,23 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> All methods may be called from any thread, handlers included, and none blocks
  * except {@link #close()} and the methods of a proxy that return no future. Requests made by one
  * thread reach the router in the order they were made. Futures are completed, and handlers called,
- * on the executor of the configuration; by default that is a virtual thread for each task, so they
- * may block. Events of one subscription are handled one at a time, in the order of the router;
- * events of different subscriptions are handled concurrently, and so are invocations. Progressive
- * results of one call are handled one at a time and in order, all before its future completes. With
- * an executor that runs tasks in the calling thread, handlers run on the event loop and must not
+ * on the configured executor; by default that is a virtual thread for each task, so they may block.
+ * Events of one subscription are handled one at a time, in the order of arrival; events of
+ * different subscriptions are handled concurrently, and so are invocations. Progressive results of
+ * one call are handled one at a time and in order, all before its future completes. With an
+ * executor that runs tasks in the calling thread, handlers run on the event loop and must not
  * block.
  *
- * <p><b>Life.</b> A client is open until {@link #close()}, or until its session ends and its {@link
- * ReconnectPolicy} gives up. While there is no session, requests fail with {@link
- * ConnectionException}; so do those under way when a session is lost, since nobody knows whether
- * the router acted on them. Subscriptions and registrations are made again in the next session. A
- * {@linkplain ClientConfig.Builder#recovering recovering} client also queues requests, and recovers
- * the events that it has missed.
+ * <p><b>Lifecycle.</b> A client is open until {@link #close()}, or until its session ends and its
+ * {@link ReconnectPolicy} gives up. While there is no session, requests fail with {@link
+ * ConnectionException}. Requests in flight fail too when a session is lost, because the router may
+ * or may not have acted on them. Subscriptions and registrations are restored in the next session.
+ * A {@linkplain ClientConfig.Builder#recovering recovering} client also queues requests, and
+ * recovers the events that it has missed.
  *
- * <p><b>Bounds.</b> While the connection takes no more, requests wait; too many of them, and
- * further ones fail ({@link ClientLimits}). So wait for the futures of earlier requests when there
- * are many.
+ * <p><b>Backpressure.</b> Requests are queued while the connection is not writable, and fail if the
+ * queue is full ({@link ClientLimits}). When you send many requests, wait for the futures of
+ * earlier ones.
  */
 public final class WampClient implements AutoCloseable {
 
@@ -80,21 +80,21 @@ public final class WampClient implements AutoCloseable {
   }
 
   /**
-   * Connects and joins the realm. The client tries each router once, in their order, unless it is
+   * Connects and joins the realm. The client tries each router once, in order, unless it is
    * configured to {@linkplain ClientConfig.Builder#retryFirstConnection keep trying}.
    *
-   * @return the client; or {@link AbortException} when the router refused, {@link
-   *     ConnectionException} when it could not be reached. Cancelling it, or a timeout from {@code
+   * @return the client. The future fails with {@link AbortException} if the router refuses, or with
+   *     {@link ConnectionException} if it is unreachable. Cancelling it, or a timeout from {@code
    *     orTimeout}, ends the attempts
-   * @throws IllegalArgumentException when the configuration makes no sense
+   * @throws IllegalArgumentException if the configuration is invalid
    */
   public static CompletableFuture<WampClient> connect(ClientConfig config) {
     return connect(config, connectors(config, OptionalInt.empty()));
   }
 
   /**
-   * Joins the realm over a connection that is made otherwise than by URLs, on the loops of the
-   * configuration: for modules of a router, whose process this is.
+   * Joins the realm through a custom connector instead of the URLs, on the configured loops. This
+   * is for modules that run inside a router's process.
    */
   @SuppressWarnings("exports") // Only those modules see connectors.
   public static CompletableFuture<WampClient> connect(ClientConfig config, Connector connector) {
@@ -248,8 +248,8 @@ public final class WampClient implements AutoCloseable {
   }
 
   /**
-   * Publishes, and completes the future on the thread that reads the router's answer, which saves
-   * the executor a task for each event. What depends on the future must not block.
+   * Publishes, and completes the future on the I/O thread, which saves an executor task for each
+   * event. The future's callbacks must not block.
    */
   public CompletableFuture<OptionalLong> publishInline(PublishRequest request) {
     return core.verbs().publish(request, Dispatcher.INLINE);
@@ -260,7 +260,7 @@ public final class WampClient implements AutoCloseable {
     return subscribe(SubscribeRequest.to(topic), handler);
   }
 
-  /** Subscribes. */
+  /** Subscribes with options. */
   public CompletableFuture<Subscription> subscribe(SubscribeRequest request, EventHandler handler) {
     return core.verbs().subscribe(request, handler);
   }
@@ -310,7 +310,7 @@ public final class WampClient implements AutoCloseable {
     return register(RegisterRequest.of(procedure), handler);
   }
 
-  /** Registers. */
+  /** Registers a procedure with options. */
   public CompletableFuture<Registration> register(
       RegisterRequest request, InvocationHandler handler) {
     return core.verbs().register(request, handler);
@@ -326,7 +326,7 @@ public final class WampClient implements AutoCloseable {
     return start(request).result();
   }
 
-  /** Calls a procedure in such a way that the call can be cancelled or sent more chunks. */
+  /** Starts a call, and returns a handle for canceling it or sending more chunks. */
   public PendingCall start(CallRequest request) {
     return core.verbs().call(request);
   }
@@ -429,15 +429,15 @@ public final class WampClient implements AutoCloseable {
     return presence;
   }
 
-  /** Leaves the realm and closes the client, as {@link #leave(String)}, with the usual reason. */
+  /** Like {@link #leave(String)}, with the reason {@code wamp.close.close_realm}. */
   public CompletableFuture<@Nullable Void> leave() {
     return leave(WampUris.CLOSE_REALM.text());
   }
 
   /**
-   * Sends the requests made before, waits for the answers to its publications, says GOODBYE, and
-   * closes the client. With a {@linkplain ClientConfig.Builder#drainTimeout drain timeout}, it
-   * first unregisters its procedures and waits for their running invocations.
+   * Sends all earlier requests, waits for the replies to publications, sends GOODBYE, and closes
+   * the client. With a {@linkplain ClientConfig.Builder#drainTimeout drain timeout}, it first
+   * unregisters its procedures and waits for their running invocations.
    *
    * @param reason a close URI
    * @return completes when the client is closed
@@ -446,7 +446,7 @@ public final class WampClient implements AutoCloseable {
     return core.close(reason).copy();
   }
 
-  /** Completes when the client is closed for good, whoever closed it. */
+  /** Completes when the client is permanently closed, for any reason. */
   public CompletableFuture<@Nullable Void> closed() {
     return core.closed().copy();
   }

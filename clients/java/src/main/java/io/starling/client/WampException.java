@@ -10,10 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WAMP error: what a router or a remote procedure answered, or what a procedure of ours throws to
- * answer its caller.
+ * A WAMP error, either received from a router or callee, or thrown by a procedure to fail its call.
  *
- * <p>Immutable, except for the values in its arguments, which are the receiver's own.
+ * <p>Immutable, except for the values in its arguments, which belong to the receiver.
  *
  * {@snippet :
  * client.register("com.shop.price", invocation -> {
@@ -31,15 +30,15 @@ public class WampException extends RuntimeException {
   private final transient @Nullable Passthru passthru;
   private final boolean isOfRequest;
 
-  /** Makes an error whose only argument is a text for people. */
+  /** Creates an error whose only argument is a human-readable message. */
   public WampException(String uri, String text) {
     this(uri, List.of(text), Map.of());
   }
 
   /**
-   * Makes an error.
+   * Creates an error.
    *
-   * @param uri the error URI; own errors have an own prefix, never {@code wamp.}
+   * @param uri the error URI; use your application's prefix, never {@code wamp.}
    */
   public WampException(String uri, List<Object> args, Map<String, Object> kwargs) {
     super(text(uri, args));
@@ -50,7 +49,7 @@ public class WampException extends RuntimeException {
     this.isOfRequest = false;
   }
 
-  /** Makes an error whose arguments the application has packed itself. */
+  /** Creates an error whose arguments the application has serialized itself. */
   public WampException(String uri, PassthruPayload payload) {
     super(uri);
     this.uri = uri;
@@ -60,7 +59,7 @@ public class WampException extends RuntimeException {
     this.isOfRequest = false;
   }
 
-  /** What a peer caused: without a stack trace, which would show the event loop only. */
+  /** Creates a peer's error, without a stack trace, which would show only the event loop. */
   WampException(Caused caused) {
     super(
         caused.passthru() == null ? text(caused.uri(), caused.args()) : caused.uri(),
@@ -116,12 +115,12 @@ public class WampException extends RuntimeException {
     return uri;
   }
 
-  /** Returns the positional arguments; often a text for people comes first. */
+  /** Returns the positional arguments. The first is often a human-readable message. */
   public final List<Object> args() {
     return args;
   }
 
-  /** Returns how the only argument is packed, when the application is to unpack it itself. */
+  /** Returns the passthru attributes, if the application must decode the only argument itself. */
   public final Optional<Passthru> passthru() {
     return Optional.ofNullable(passthru);
   }

@@ -1,6 +1,6 @@
 /**
- * An asynchronous WAMP client: publishes, subscribes, calls and registers over WebSocket, raw TCP
- * and Unix sockets, and comes back after a connection was lost.
+ * An asynchronous WAMP client. It publishes, subscribes, calls and registers over WebSocket, raw
+ * TCP and Unix sockets, and can reconnect after a lost connection.
  *
  * <p>Start here: {@link io.starling.client.WampClient}, {@link io.starling.client.ClientConfig},
  * {@link io.starling.client.Invocation}.
