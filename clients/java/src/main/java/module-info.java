@@ -1,5 +1,5 @@
 /** An asynchronous WAMP client on Netty: WebSocket, raw TCP and Unix sockets. */
-@SuppressWarnings("module") // The modules that these are for are built behind this one.
+@SuppressWarnings("module") // The targets of the qualified exports are built after this module.
 module io.starling.client {
   requires static transitive org.jspecify;
   requires static com.fasterxml.jackson.databind;

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One way for a client to prove who it is: what it puts into HELLO and how it answers CHALLENGE.
+ * An authentication method, which supplies the client's part of HELLO and answers CHALLENGE.
  *
- * <p>Immutable, usable for any number of clients and sessions. Secrets never show in {@code
+ * <p>Immutable, usable for any number of clients and sessions. Secrets never appear in {@code
  * toString}.
  *
  * {@snippet :
@@ -22,29 +22,29 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Authentication {
 
-  /** No proof at all; the router gives an identity. */
+  /** Returns an anonymous login. The router assigns an identity. */
   static Authentication anonymous() {
     return Unchallenged.ANONYMOUS;
   }
 
-  /** Returns the certificate that the client shows when it connects over TLS. */
+  /** Returns a login with the TLS client certificate. */
   static Authentication certificate() {
     return Unchallenged.TLS;
   }
 
   /**
-   * Returns a ticket: an opaque secret that is sent as it is, so use it over TLS.
+   * Returns a login with a ticket. This opaque secret is sent in plain text, so use TLS.
    *
-   * @param authid who the client claims to be
+   * @param authid the user name
    */
   static Authentication ticket(String authid, String ticket) {
     return Bearer.fixed("ticket", authid, ticket);
   }
 
   /**
-   * Returns a password that is sent as it is, so use it over TLS.
+   * Returns a login with a password. It is sent in plain text, so use TLS.
    *
-   * @param authid who the client claims to be
+   * @param authid the user name
    */
   static Authentication password(String authid, String password) {
     return Bearer.fixed("password", authid, password);
@@ -53,7 +53,7 @@ public interface Authentication {
   /**
    * Returns a login with tickets that expire, renewed as described for {@link #token}.
    *
-   * @param authid who the client claims to be
+   * @param authid the user name
    */
   static Authentication tickets(String authid, Supplier<String> source) {
     return Bearer.renewable("ticket", Optional.of(authid), source);
@@ -70,68 +70,67 @@ public interface Authentication {
   }
 
   /**
-   * Challenge and response with a shared secret, plain or salted as the router asks.
+   * Returns a WAMP-CRA login with a shared secret, which is salted if the router requests it.
    *
-   * @param authid who the client claims to be
+   * @param authid the user name
    */
   static Authentication wampCra(String authid, String secret) {
     return new WampCra(authid, secret);
   }
 
   /**
-   * Challenge and response with a password by SCRAM (RFC 5802): nothing that the router sees or
-   * stores lets it log in as the client, and the client joins only if the router shows that it
-   * knows the password's stored form. What the router asks to be computed must be neither too cheap
-   * nor too dear: PBKDF2 with 4,096 to 10,000,000 iterations; Argon2id with 1 to 256 MiB, and at
-   * most 4 GiB in all passes together.
+   * Returns a SCRAM login (RFC 5802). Nothing that the router sees or stores lets it impersonate
+   * the client, and the router must prove that it knows the password's stored form. The client
+   * accepts PBKDF2 with 4,096 to 10,000,000 iterations, and Argon2id with 1 to 256 MiB and at most
+   * 4 GiB over all passes.
    *
-   * @param authid who the client claims to be
-   * @throws IllegalArgumentException when the name or the password has characters that SASLprep
-   *     (RFC 4013) does not allow, or the password is empty
+   * @param authid the user name
+   * @throws IllegalArgumentException if the name or the password has characters that SASLprep (RFC
+   *     4013) prohibits, or the password is empty
    */
   static Authentication scram(String authid, String password) {
     return new WampScram(authid, password);
   }
 
   /**
-   * Challenge and response with an Ed25519 key; the router knows the client by its key.
+   * Returns a cryptosign login. The router identifies the client by its Ed25519 key.
    *
    * @param privateKeyHex the seed of the key, 64 hexadecimal digits
-   * @throws IllegalArgumentException when it is no such key
+   * @throws IllegalArgumentException if the key is malformed
    */
   static Authentication cryptosign(String privateKeyHex) {
     return new Cryptosign(Optional.empty(), privateKeyHex);
   }
 
   /**
-   * Challenge and response with an Ed25519 key of a named user.
+   * Returns a cryptosign login with a named user's Ed25519 key.
    *
-   * @param authid who the client claims to be
+   * @param authid the user name
    * @param privateKeyHex the seed of the key, 64 hexadecimal digits
-   * @throws IllegalArgumentException when it is no such key
+   * @throws IllegalArgumentException if the key is malformed
    */
   static Authentication cryptosign(String authid, String privateKeyHex) {
     return new Cryptosign(Optional.of(authid), privateKeyHex);
   }
 
-  /** Returns the name in {@code authmethods} of HELLO. */
+  /** Returns the method's name for HELLO's {@code authmethods}. */
   String method();
 
   /** Returns the {@code authid} of HELLO. */
   Optional<String> authid();
 
-  /** Returns where a new credential comes from, if the method can renew an open session. */
+  /** Returns the supplier of new credentials, if the method can renew an open session. */
   default Optional<Supplier<String>> credentialSource() {
     return Optional.empty();
   }
 
-  /** Returns what the method adds to {@code authextra} of HELLO, if that is always the same. */
+  /** Returns the entries for HELLO's {@code authextra} that are the same for every login. */
   default Map<String, Object> authExtra() {
     return Map.of();
   }
 
   /**
-   * Returns whether logins can be bound to the connection by a type of {@link ChannelBinding}.
+   * Returns whether the method supports a type of {@link ChannelBinding}.
    *
    * @param type one of {@link ChannelBinding#TYPES}
    */
@@ -140,10 +139,10 @@ public interface Authentication {
   }
 
   /**
-   * Begins an attempt to join. Only methods that remember something, or can be bound, need one of
-   * their own.
+   * Starts a login attempt. Override this only if the method keeps state or supports channel
+   * binding.
    *
-   * @param binding what the login has to be bound to; null for nothing
+   * @param binding the channel binding to use, or null for none
    */
   default Login begin(@Nullable ChannelBinding binding) {
     return new Login() {
@@ -160,9 +159,9 @@ public interface Authentication {
   }
 
   /**
-   * Answers a challenge of this method; may take as long as it needs.
+   * Answers a challenge of this method. It may block.
    *
-   * @throws IllegalArgumentException when the challenge makes no sense; the session is refused then
+   * @throws IllegalArgumentException if the challenge is invalid, which aborts the login
    */
   Authenticate answer(Challenge challenge);
 }

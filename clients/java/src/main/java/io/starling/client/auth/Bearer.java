@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The methods that send their credential as it is: {@code password}, {@code ticket} and {@code
- * oauth2}.
+ * The methods that send a plain credential: {@code password}, {@code ticket} and {@code oauth2}.
  */
 final class Bearer implements Authentication {
 

@@ -10,10 +10,10 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * How a router wants a key derived from the password, within bounds: what is too cheap would let
- * whoever asks for it guess the password, what is too dear would keep the client busy for ever.
+ * The key derivation parameters that a router requests. They are bounded: a low cost would let the
+ * router guess the password, and a high cost would stall the client.
  *
- * @param memory of Argon2id, in KiB; 0 for PBKDF2
+ * @param memory Argon2id's memory in KiB; 0 for PBKDF2
  */
 record DerivedKey(int iterations, int memory) {
 
@@ -24,13 +24,13 @@ record DerivedKey(int iterations, int memory) {
   private static final int MEMORY_MIN = 1 << 10;
   private static final int MEMORY_MAX = 256 << 10;
 
-  /** KiB in all passes together: some ten seconds. */
+  /** The KiB over all passes, which take about ten seconds. */
   private static final int WORK_MAX = 4 << 20;
 
   /**
-   * Returns what a challenge asks for.
+   * Reads the parameters of a challenge.
    *
-   * @throws IllegalArgumentException when that is out of bounds
+   * @throws IllegalArgumentException if they are out of bounds
    */
   static DerivedKey asked(Map<String, Object> extra) {
     Object function = extra.get("kdf");
@@ -65,7 +65,7 @@ record DerivedKey(int iterations, int memory) {
             + max);
   }
 
-  /** Derives the key; takes its time. */
+  /** Derives the key, which is slow. */
   byte[] of(String password, byte[] salt) {
     return memory == 0
         ? Pbkdf2.key(password, salt, iterations, Scram.KEY_BYTES)

@@ -5,27 +5,26 @@ import io.starling.wamp.message.Challenge;
 import java.util.Map;
 
 /**
- * One attempt to join by a method: unlike an {@link Authentication} it may remember what it has
- * sent. Never called by two threads at a time.
+ * One login attempt. Unlike an {@link Authentication}, it can keep state between its messages. It
+ * is never called concurrently.
  */
 public interface Login {
 
-  /** Returns what the method adds to {@code authextra} of HELLO; asked once. */
+  /** Returns the method's entries for HELLO's {@code authextra}. Called once. */
   Map<String, Object> authExtra();
 
   /**
-   * Answers a challenge of this method; may take as long as it needs.
+   * Answers a challenge of this method. It may block.
    *
-   * @throws IllegalArgumentException when the challenge makes no sense; the session is refused then
+   * @throws IllegalArgumentException if the challenge is invalid, which aborts the login
    */
   Authenticate answer(Challenge challenge);
 
   /**
-   * Looks at what the router has to show in return; must not block.
+   * Verifies the router's proof of identity. It must not block.
    *
-   * @param authExtra that of WELCOME, empty when it has none
-   * @throws IllegalArgumentException when the router is not who it should be; the session is
-   *     refused then
+   * @param authExtra WELCOME's {@code authextra}, or an empty map
+   * @throws IllegalArgumentException if the proof is wrong, which aborts the session
    */
   default void welcomed(Map<String, Object> authExtra) {}
 }

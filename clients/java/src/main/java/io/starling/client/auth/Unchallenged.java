@@ -4,7 +4,7 @@ import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
 import java.util.Optional;
 
-/** The methods whose clients have nothing to answer. */
+/** The methods that have no challenge. */
 enum Unchallenged implements Authentication {
   ANONYMOUS("anonymous"),
   TLS("tls");

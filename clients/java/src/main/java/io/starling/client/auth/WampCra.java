@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class WampCra implements Authentication {
 
-  /** More than any router asks for; a bound on the work that a router can make us do. */
+  /** Limits the work that a router can demand. Real routers ask for less. */
   private static final int ITERATIONS_MAX = 10_000_000;
 
   private static final int KEY_LENGTH_MAX = 1024;

@@ -35,7 +35,7 @@ final class WampScram implements Authentication {
     this(authid, password, () -> RandomBytes.base64(NONCE_BYTES));
   }
 
-  /** With nonces of a test's own. */
+  /** Lets a test supply the nonces. */
   WampScram(String authid, String password, Supplier<String> nonces) {
     this.authid = authid;
     this.password = prepared("the password", password);
@@ -147,7 +147,7 @@ final class WampScram implements Authentication {
         throw new IllegalArgumentException(
             "the router sent no challenge, so it has not proved its identity");
       }
-      // The example of the specification and Bondy write a prefix that its text does not have.
+      // Bondy and the specification's example add a prefix that the specification's text lacks.
       String shown = authExtra.get("verifier") instanceof String text ? text : "";
       String plain = shown.startsWith("v=") ? shown.substring(2) : shown;
       byte[] right = Base64.getEncoder().encode(expected);

@@ -1,10 +1,10 @@
 /**
- * How a client proves who it is (WAMP, "Authentication Methods").
+ * The client's authentication methods (WAMP, "Authentication Methods").
  *
  * <p>Start here: {@link io.starling.client.auth.Authentication}.
  *
- * <p>Threads: everything here is immutable. Answers may take long (key derivation), so they are
- * computed on the client's executor, never on an event loop.
+ * <p>Threads: everything here is immutable. Key derivation is slow, so challenges are answered on
+ * the client's executor, never on an event loop.
  */
 @NullMarked
 package io.starling.client.auth;

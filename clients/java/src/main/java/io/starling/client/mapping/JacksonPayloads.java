@@ -263,7 +263,7 @@ final class JacksonPayloads {
     return type.getRawClass().getSimpleName();
   }
 
-  /** Returns Jackson's message with the path of the field, and without the place in the bytes. */
+  /** Returns Jackson's message with the field's path, and without the byte offset. */
   private static String reason(IOException failure) {
     String text =
         failure instanceof JsonProcessingException known

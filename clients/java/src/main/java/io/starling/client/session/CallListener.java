@@ -3,14 +3,15 @@ package io.starling.client.session;
 import io.starling.wamp.message.Result;
 import io.starling.wamp.uri.Uri;
 
-/** Hears the results of a call: any number of progressive ones, then exactly one end. */
+/** Receives any number of progressive results, and then exactly one outcome of a call. */
 public interface CallListener extends RequestListener<Result> {
 
-  /** A progressive result; more follow. */
+  /** Called for each progressive result. */
   void progressed(Result result);
 
   /**
-   * The client itself ended the call, because the router can neither cancel nor time calls.
+   * Called when the client ends the call itself, because the router does not support cancellation
+   * or timeouts.
    *
    * @param error {@code wamp.error.canceled} or {@code wamp.error.timeout}
    */

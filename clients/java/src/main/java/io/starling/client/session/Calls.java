@@ -18,7 +18,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The caller's side of a session: calls, their progress, their cancellation and their time. */
+/** The caller's side of a session: calls, progressive results, cancellation and timeouts. */
 final class Calls {
 
   private static final CallOptions MORE_CHUNKS = CallOptions.DEFAULT.withProgress(true);
@@ -63,10 +63,10 @@ final class Calls {
   }
 
   /**
-   * Checks what a router would abort the session for.
+   * Rejects a use of passthru for which the router would abort the session.
    *
-   * @throws UnsupportedOperationException when the router does not do it
-   * @throws IllegalArgumentException when the payload is not one argument
+   * @throws UnsupportedOperationException if the router does not support passthru
+   * @throws IllegalArgumentException if the payload is not exactly one argument
    */
   void checkPassthru(Role side, @Nullable Passthru passthru, Payload payload) {
     if (passthru == null) {
@@ -88,7 +88,7 @@ final class Calls {
         && values.kwargs().isEmpty();
   }
 
-  /** Sends a further chunk; false when the call no longer takes any. */
+  /** Sends another chunk, or returns false if the call accepts no more. */
   boolean send(OpenCall call, Payload payload, boolean isLast, long nowNanos) {
     if (!call.acceptsChunks()) {
       return false;
@@ -130,7 +130,7 @@ final class Calls {
     }
   }
 
-  /** Returns when {@link #tick} has something to do; nothing when no call is timed here. */
+  /** Returns when {@link #tick} is next due; empty if the client enforces no timeout. */
   OptionalLong nextDeadlineNanos() {
     dropStale();
     Deadline first = deadlines.peek();

@@ -4,10 +4,10 @@ import io.starling.wamp.message.Feature;
 import io.starling.wamp.message.PeerRoles;
 import io.starling.wamp.message.Role;
 
-/** What this client announces in HELLO: exactly what it does. */
+/** The roles and features that this client implements, and announces in HELLO. */
 public final class ClientRoles {
 
-  /** The announcement. */
+  /** The {@code roles} of HELLO. */
   public static final PeerRoles ANNOUNCED =
       new PeerRoles.Builder()
           .add(

@@ -45,7 +45,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WAMP session seen by the client: a state machine of messages in and messages out.
+ * The client's side of one WAMP session, as a state machine.
  *
  * <pre>
  *          open            WELCOME                 leave
@@ -57,16 +57,15 @@ import org.jspecify.annotations.Nullable;
  *                      ABORT, lost
  * </pre>
  *
- * <p>The driver hands over what it received, calls {@link #tick} when {@link #nextDeadlineNanos()}
- * has passed, flushes the {@link MessageSink} after each burst, and closes the transport when the
- * observer heard {@link SessionObserver#ended}. Nothing is sent after that.
+ * <p>The driver passes in each received message, calls {@link #tick} when {@link
+ * #nextDeadlineNanos()} has passed, flushes the {@link MessageSink} after each burst, and closes
+ * the transport after {@link SessionObserver#ended}. Nothing is sent after that.
  *
- * <p>Answers that come late are ignored: those to calls that were cancelled, events of a
- * subscription that just ended, interrupts of an invocation that was just answered (WAMP, "Protocol
- * Violations"). An answer to a request never made, or a message that only clients send, is a
- * violation and ends the session with ABORT.
+ * <p>Late messages are ignored: results of canceled calls, events of an ended subscription, and
+ * interrupts of an answered invocation (WAMP, "Protocol Violations"). A reply to an unknown
+ * request, or a message that only clients send, is a violation and ends the session with ABORT.
  *
- * <p>Confined to one thread at a time; makes no thread, reads no clock.
+ * <p>Confined to one thread at a time. It starts no threads and reads no clock.
  */
 public final class ClientSession {
 
@@ -88,7 +87,7 @@ public final class ClientSession {
   /** Waits for the answers to publications, which a router drops when it gets GOODBYE. */
   private @Nullable Goodbye heldGoodbye;
 
-  /** Makes a session over a transport that is open; call {@link #open} next. */
+  /** Creates a session on an open transport. Call {@link #open} next. */
   public ClientSession(MessageSink sink, SessionObserver observer) {
     this.sink = sink;
     this.observer = observer;
@@ -107,14 +106,14 @@ public final class ClientSession {
     sink.send(hello);
   }
 
-  /** Answers a challenge; too late is no error. */
+  /** Answers a challenge. Has no effect once joining is over. */
   public void authenticate(String signature, Map<String, Object> extra) {
     if (state == State.JOINING) {
       sink.send(new Authenticate(signature, extra));
     }
   }
 
-  /** Gives up joining, because a challenge cannot be answered. */
+  /** Aborts the login, for example because a challenge cannot be answered. */
   public void refuse(Uri reason, String text) {
     if (state == State.JOINING) {
       abort(reason, text);
@@ -137,12 +136,12 @@ public final class ClientSession {
     return requests.areAllCalls();
   }
 
-  /** Returns the number of invocations that were not answered finally. */
+  /** Returns the number of invocations without a final response. */
   public int openInvocations() {
     return invocations.size();
   }
 
-  /** Says GOODBYE; the end follows when the router has answered. */
+  /** Sends GOODBYE. The session ends when the router replies. */
   public void leave(Uri reason) {
     leaveAfterPublications(reason);
     releaseGoodbye();
@@ -180,7 +179,7 @@ public final class ClientSession {
     end(state == State.LEAVING ? new SessionEnd.Left() : new SessionEnd.TransportLost(cause));
   }
 
-  /** Called when the router sent something that is no message. */
+  /** Aborts the session, because the router has violated the protocol. */
   public void violated(String text) {
     if (state != State.ENDED) {
       abort(WampUris.PROTOCOL_VIOLATION, text);
@@ -188,10 +187,10 @@ public final class ClientSession {
     }
   }
 
-  // Requests. Each throws what MessageSink.send throws, and IllegalStateException when the session
-  // is not established; then nothing was sent and the listener will hear nothing.
+  // Requests. Each throws the exceptions of MessageSink.send, or IllegalStateException if the
+  // session is not established. In both cases, nothing is sent and the listener is not called.
 
-  /** Publishes; without {@code acknowledge} the listener hears nothing, whatever happens. */
+  /** Publishes. Without {@code acknowledge}, the listener is never called. */
   public void publish(
       PublishOptions options, Uri topic, Payload payload, RequestListener<Published> listener) {
     requireEstablished();
@@ -238,9 +237,9 @@ public final class ClientSession {
   }
 
   /**
-   * Calls a procedure. With {@code progress} more chunks follow by {@link #send}.
+   * Calls a procedure. With {@code progress}, pass the remaining chunks to {@link #send}.
    *
-   * @throws UnsupportedOperationException when the router does not take chunks
+   * @throws UnsupportedOperationException if the router does not support progressive calls
    */
   public OpenCall call(
       CallOptions options, Uri procedure, Payload payload, CallListener listener, long nowNanos) {
@@ -248,12 +247,12 @@ public final class ClientSession {
     return calls.call(options, procedure, payload, listener, nowNanos);
   }
 
-  /** Sends a further chunk of a call; false when it takes none any more. */
+  /** Sends another chunk, or returns false if the call accepts no more. */
   public boolean send(OpenCall call, Payload payload, boolean isLast, long nowNanos) {
     return isEstablished() && calls.send(call, payload, isLast, nowNanos);
   }
 
-  /** Cancels a call; its listener hears the end. One that has ended is left alone. */
+  /** Cancels a call, unless it has ended. Its listener gets the outcome. */
   public void cancel(OpenCall call, CancelMode mode) {
     if (isEstablished()) {
       calls.cancel(call, mode);
@@ -261,8 +260,8 @@ public final class ClientSession {
   }
 
   /**
-   * Sends a progressive result; false when the caller takes none, the router does not do passthru
-   * or the invocation ended.
+   * Sends a progressive result. Returns false if the caller accepts none, the router does not
+   * support passthru, or the invocation has ended.
    */
   public boolean progress(OpenInvocation invocation, @Nullable Passthru passthru, Payload payload) {
     return isEstablished() && invocations.progress(invocation, passthru, payload);
@@ -283,19 +282,19 @@ public final class ClientSession {
     }
   }
 
-  /** Returns when {@link #tick} is wanted next, on the clock of the {@code nowNanos} arguments. */
+  /** Returns when {@link #tick} is next due, on the clock of the {@code nowNanos} arguments. */
   public OptionalLong nextDeadlineNanos() {
     return isEstablished() ? calls.nextDeadlineNanos() : OptionalLong.empty();
   }
 
-  /** Ends the calls whose time is over. */
+  /** Ends the calls that have timed out. */
   public void tick(long nowNanos) {
     if (isEstablished()) {
       calls.tick(nowNanos);
     }
   }
 
-  /** A message of the router. */
+  /** Handles a message from the router. */
   public void received(Message message, long nowNanos) {
     try {
       switch (state) {

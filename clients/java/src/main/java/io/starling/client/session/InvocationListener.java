@@ -3,18 +3,15 @@ package io.starling.client.session;
 import io.starling.wamp.message.Interrupt;
 import io.starling.wamp.message.Invocation;
 
-/** Hears what happens to an open invocation after its first message. */
+/** Receives an open invocation's later chunks and interruptions. */
 public interface InvocationListener {
 
-  /** Takes a further chunk of a progressive call. The payload is borrowed. */
+  /** Called for each later chunk of a progressive call. The payload is borrowed. */
   void continued(Invocation chunk);
 
-  /**
-   * Called when the caller gave up or its time is over; an answer is still welcome, and may be
-   * discarded.
-   */
+  /** Called when the call is canceled or times out. A response is allowed, but may be discarded. */
   void interrupted(Interrupt interrupt);
 
-  /** Called when the session ended; an answer leads nowhere. */
+  /** Called when the session has ended, so that a response would be dropped. */
   void lost(SessionEnd end);
 }

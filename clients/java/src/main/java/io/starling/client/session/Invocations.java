@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The callee's side of a session: invocations and their answers. */
 final class Invocations {
 
-  /** How many answered progressive invocations are remembered until their last chunk has come. */
+  /** Limits the answered invocations that are remembered in order to ignore their late chunks. */
   private static final int ANSWERED_EARLY_MAX = 1024;
 
   private static final Payload NO_PASSTHRU =
@@ -94,14 +94,14 @@ final class Invocations {
     router = announced;
   }
 
-  /** A router aborts a session for what the two have not announced. */
+  /** A router aborts a session that uses a feature which either side has not announced. */
   private boolean mayPass(@Nullable Passthru passthru) {
     return passthru == null || router.has(Role.DEALER, Feature.PAYLOAD_PASSTHRU_MODE);
   }
 
   /**
-   * Sends a progressive result; false when the caller takes none, the router does not do passthru
-   * or the invocation ended.
+   * Sends a progressive result. Returns false if the caller accepts none, the router does not
+   * support passthru, or the invocation has ended.
    */
   boolean progress(OpenInvocation invocation, @Nullable Passthru passthru, Payload payload) {
     if (invocation.hasEnded() || !invocation.receivesProgress() || !mayPass(passthru)) {
@@ -118,7 +118,7 @@ final class Invocations {
     return false;
   }
 
-  /** Sends the final result; what cannot be sent becomes an error for the caller. */
+  /** Sends the final result, or an error if the result cannot be sent. */
   void answer(OpenInvocation invocation, @Nullable Passthru passthru, Payload payload) {
     if (invocation.hasEnded()) {
       return;

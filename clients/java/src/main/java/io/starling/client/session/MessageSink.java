@@ -2,16 +2,16 @@ package io.starling.client.session;
 
 import io.starling.wamp.message.Message;
 
-/** Where the messages of a session go. */
+/** Takes a session's outgoing messages. */
 public interface MessageSink {
 
   /**
-   * Encodes a message at once and queues it; it leaves when the driver flushes. Nothing was queued
-   * when this throws.
+   * Encodes a message immediately, and queues it until the driver flushes. If this throws, nothing
+   * is queued.
    *
-   * @throws io.starling.wamp.serializer.UnrepresentableException when the format of the connection
-   *     cannot express the payload
-   * @throws MessageTooLongException when the router does not take so long a message
+   * @throws io.starling.wamp.serializer.UnrepresentableException if the connection's format cannot
+   *     represent the payload
+   * @throws MessageTooLongException if the message exceeds the router's limit
    */
   void send(Message message);
 }

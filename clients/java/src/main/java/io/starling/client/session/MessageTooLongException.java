@@ -5,7 +5,7 @@ public final class MessageTooLongException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Makes an exception that tells the length found and the length allowed, in bytes. */
+  /** Creates an exception with the actual and the maximum length, in bytes. */
   public MessageTooLongException(int length, int lengthMax) {
     super(
         "the message has " + length + " bytes, but the router accepts at most " + lengthMax,

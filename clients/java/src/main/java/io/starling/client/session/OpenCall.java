@@ -37,7 +37,7 @@ public final class OpenCall {
     return request;
   }
 
-  /** Returns whether the final answer came, or can come no more. */
+  /** Returns whether the final response has arrived, or can no longer arrive. */
   public boolean hasEnded() {
     return ended;
   }

@@ -2,7 +2,7 @@ package io.starling.client.session;
 
 import org.jspecify.annotations.Nullable;
 
-/** An invocation that was not answered finally. Confined to the thread of its session. */
+/** An invocation without a final response. Confined to the thread of its session. */
 public final class OpenInvocation {
 
   private final long request;
@@ -22,12 +22,12 @@ public final class OpenInvocation {
     return request;
   }
 
-  /** Returns whether the caller takes progressive results. */
+  /** Returns whether the caller accepts progressive results. */
   public boolean receivesProgress() {
     return receivesProgress;
   }
 
-  /** Returns whether the final answer was given, or leads nowhere. */
+  /** Returns whether the final response was sent, or the session has ended. */
   public boolean hasEnded() {
     return ended;
   }

@@ -4,19 +4,19 @@ import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Message;
 
 /**
- * Hears how a request ended: exactly one of the methods is called, once. A payload is borrowed for
- * the time of the call.
+ * Receives a request's outcome: exactly one method is called, once. A payload is valid only during
+ * that call.
  *
- * @param <R> the positive reply
+ * @param <R> the success reply
  */
 public interface RequestListener<R extends Message> {
 
-  /** Called when the router did it. */
+  /** Called when the request has succeeded. */
   void answered(R reply);
 
   /** Called when the router refused. */
   void refused(Error error);
 
-  /** Called when the session ended before an answer came. */
+  /** Called when the session has ended before the reply. */
   void lost(SessionEnd end);
 }

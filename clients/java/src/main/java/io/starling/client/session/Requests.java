@@ -44,7 +44,7 @@ final class Requests {
     }
   }
 
-  /** A positive reply to a request other than CALL; a late one is ignored. */
+  /** Handles a success reply to a request other than CALL. Ignores a late one. */
   void answered(MessageType requestType, long id, Message reply) {
     if (find(requestType, id) instanceof Pending.Request<?> request) {
       pending.remove(id);
@@ -52,12 +52,12 @@ final class Requests {
     }
   }
 
-  /** Returns the open call with an id, or null when its answer came too late. */
+  /** Returns the open call with an id, or null if it has already ended. */
   @Nullable OpenCall openCall(long id) {
     return find(MessageType.CALL, id) instanceof Pending.Call call ? call.open() : null;
   }
 
-  /** An ERROR; a late one is ignored. */
+  /** Handles an ERROR. Ignores a late one. */
   void refused(Error error) {
     Pending request = find(error.requestType(), error.request());
     if (request != null) {
@@ -66,12 +66,12 @@ final class Requests {
     }
   }
 
-  /** Forgets a request, whose answer is ignored from now on. */
+  /** Removes a request, so that its reply is ignored. */
   void forget(long id) {
     pending.remove(id);
   }
 
-  /** Tells all waiting requests that the session is over. */
+  /** Fails all pending requests, because the session has ended. */
   void lost(SessionEnd end) {
     List<Pending> all = new ArrayList<>(pending.values());
     pending.clear();

@@ -6,12 +6,12 @@ import io.starling.wamp.message.Role;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a router announces in WELCOME; what it does not understand it ignores. */
+/** Parses the roles and features in WELCOME, and ignores unknown ones. */
 public final class RouterRoles {
 
   private RouterRoles() {}
 
-  /** Returns the announcement in {@code roles} of WELCOME's details. */
+  /** Parses the {@code roles} detail of WELCOME. */
   public static PeerRoles of(@Nullable Object roles) {
     PeerRoles.Builder builder = new PeerRoles.Builder();
     if (roles instanceof Map<?, ?> dict) {
@@ -38,7 +38,7 @@ public final class RouterRoles {
   }
 
   private static @Nullable Feature feature(String name) {
-    // The specification once spells it so.
+    // The specification uses this spelling in one place.
     return name.equals("call_cancelling") ? Feature.CALL_CANCELING : Feature.of(name);
   }
 }

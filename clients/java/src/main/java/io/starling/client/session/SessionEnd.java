@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 /** How a session ended, or why it never began. */
 public sealed interface SessionEnd {
 
-  /** The router sent ABORT: it refused the session or ended it at once. */
+  /** The router sent ABORT: it refused the session or ended it abruptly. */
   record Aborted(Uri reason, String message) implements SessionEnd {}
 
-  /** The router said GOODBYE first; it was answered. */
+  /** The router sent GOODBYE first, and the client replied. */
   record ClosedByRouter(Uri reason, String message) implements SessionEnd {}
 
-  /** We said GOODBYE, and the router answered or did not care to. */
+  /** The client left, whether or not the router replied to its GOODBYE. */
   record Left() implements SessionEnd {}
 
   /** The transport ended without GOODBYE. */

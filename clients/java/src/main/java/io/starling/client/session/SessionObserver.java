@@ -6,37 +6,34 @@ import io.starling.wamp.message.Invocation;
 import io.starling.wamp.message.Revocation;
 import io.starling.wamp.message.Welcome;
 
-/** Hears what a session receives that is no reply. Payloads are borrowed for the time of a call. */
+/** Receives a session's messages other than replies. Payloads are valid only during a call. */
 public interface SessionObserver {
 
-  /**
-   * Called when the router wants proof; answer with {@link ClientSession#authenticate}, now or
-   * later.
-   */
+  /** Called for CHALLENGE. Reply with {@link ClientSession#authenticate}, now or later. */
   void challenged(Challenge challenge);
 
   /** Called when the session is established; requests may be made. */
   void joined(Welcome welcome);
 
-  /** An event of one of the session's subscriptions, or of one that just ended. */
+  /** Called for each EVENT, even if its subscription has just ended. */
   void received(Event event);
 
   /**
-   * A procedure is invoked; answer with {@link ClientSession#answer} or {@link ClientSession#fail}.
+   * Called for a new invocation. Respond with {@link ClientSession#answer} or {@link
+   * ClientSession#fail}.
    *
-   * @return who hears of further chunks and of an interrupt
+   * @return the listener for later chunks and interrupts
    */
   InvocationListener invoked(OpenInvocation open, Invocation invocation);
 
-  /** Called when the router took a subscription away. */
+  /** Called when the router revokes a subscription. */
   void subscriptionRevoked(Revocation revocation);
 
-  /** Called when the router took a registration away. */
+  /** Called when the router revokes a registration. */
   void registrationRevoked(Revocation revocation);
 
   /**
-   * Called when the session is over; called once, after all requests have heard it. Close the
-   * transport.
+   * Called once when the session ends, after all requests have failed. Must close the transport.
    */
   void ended(SessionEnd end);
 }

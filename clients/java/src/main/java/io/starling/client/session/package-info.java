@@ -1,12 +1,11 @@
 /**
- * One WAMP session seen by the client, as a state machine: messages in, messages out. No channel,
- * no clock, no thread; time is an argument.
+ * The client's side of one WAMP session, as a state machine. It has no channel, clock or thread;
+ * the time is passed as an argument.
  *
  * <p>Start here: {@link io.starling.client.session.ClientSession}, {@link
  * io.starling.client.session.SessionObserver}.
  *
- * <p>Threads: a session and all that belongs to it is confined to one thread at a time, its
- * client's home loop.
+ * <p>Threads: a session and its parts are confined to one thread at a time, the client's home loop.
  */
 @NullMarked
 package io.starling.client.session;

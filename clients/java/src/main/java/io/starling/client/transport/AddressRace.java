@@ -16,14 +16,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to the first address of a host that answers ("Happy Eyeballs", RFC 8305): tries them one
- * after the other, and the next one also when the one before is only silent.
+ * Connects to the first of a host's addresses that responds ("Happy Eyeballs", RFC 8305). Each
+ * attempt starts when the previous one fails, or has had its head start.
  *
- * <p>Threads: belongs to the event loop.
+ * <p>Threads: confined to the event loop.
  */
 final class AddressRace {
 
-  /** After which an address that is silent no longer holds up the next one. */
+  /** How long an attempt runs before the next one starts. */
   static final long HEAD_START_MILLIS = 250;
 
   private final EventLoop loop;
@@ -36,10 +36,10 @@ final class AddressRace {
   private boolean isWon;
 
   /**
-   * Makes a race that has not begun.
+   * Creates a race without starting it.
    *
-   * @param connecting begins to connect to an address
-   * @param lost is told why the last address failed when all have
+   * @param connecting starts to connect to an address
+   * @param lost gets the last failure if all addresses fail
    */
   AddressRace(
       EventLoop loop,
@@ -52,10 +52,7 @@ final class AddressRace {
     this.lost = lost;
   }
 
-  /**
-   * Returns the addresses in their order, but those of IPv6 and IPv4 in turns, since one may not
-   * work.
-   */
+  /** Interleaves the IPv6 and IPv4 addresses, because one family may not work. */
   static List<InetSocketAddress> inTurns(List<InetSocketAddress> addresses) {
     Deque<InetSocketAddress> first = new ArrayDeque<>();
     Deque<InetSocketAddress> second = new ArrayDeque<>();

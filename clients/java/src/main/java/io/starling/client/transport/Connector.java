@@ -7,11 +7,11 @@ import java.time.Duration;
 public interface Connector {
 
   /**
-   * Begins to connect. The listener hears either {@link TransportListener#opened} or {@link
-   * TransportListener#closed} next, always on the home loop.
+   * Starts to connect. The listener's next call is {@link TransportListener#opened} or {@link
+   * TransportListener#closed}, always on the home loop.
    */
   void connect(TransportListener listener);
 
-  /** Returns why a connection failed that was not open in this time. */
+  /** Returns the exception for a connection that did not open within this timeout. */
   IOException unanswered(Duration limit);
 }

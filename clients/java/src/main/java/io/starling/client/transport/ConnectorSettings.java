@@ -8,17 +8,17 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How connections are made.
+ * The settings for connecting to one router.
  *
- * @param endpoint where to
- * @param tls the TLS context, present exactly when the endpoint wants TLS
- * @param proxy the HTTP proxy on the way, null for none
- * @param serializers the formats offered, the best one first
+ * @param endpoint the router's address
+ * @param tls the TLS context, present exactly if the endpoint uses TLS
+ * @param proxy the HTTP proxy, or null
+ * @param serializers the formats to offer, in order of preference
  * @param messageBytesMax the longest message accepted
- * @param outboundBytesMax how much may wait to leave while the connection counts as writable
- * @param connectTimeout how long a connection may take
- * @param pingInterval how long the router may be silent before it is pinged, zero for ever
- * @param pingTimeout how long it may be silent after that
+ * @param outboundBytesMax the unsent bytes above which the connection is not writable
+ * @param connectTimeout the time allowed for connecting
+ * @param pingInterval the idle time before the router is pinged; zero disables pings
+ * @param pingTimeout the idle time allowed after a ping
  * @param compression whether WebSocket compression is offered
  * @param relayBytesMax present for the connection of a {@link Relay}: the largest message that it
  *     sends, unless the router announces a lower limit
@@ -39,23 +39,23 @@ public record ConnectorSettings(
   /**
    * An HTTP proxy.
    *
-   * @param login {@code user:password}, or null when it asks for none
+   * @param login {@code user:password}, or null for no credentials
    */
   public record Proxy(String host, int port, @Nullable String login) {
 
-    /** Does not show the login. */
+    /** Omits the credentials. */
     @Override
     public String toString() {
       return host + ":" + port;
     }
   }
 
-  /** Returns the host that is connected to. */
+  /** Returns the next hop's host. */
   String nextHost() {
     return proxy == null ? endpoint.host() : proxy.host();
   }
 
-  /** Returns the port that is connected to. */
+  /** Returns the next hop's port. */
   int nextPort() {
     return proxy == null ? endpoint.port() : proxy.port();
   }

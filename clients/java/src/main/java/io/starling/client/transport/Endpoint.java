@@ -4,19 +4,19 @@ import java.net.URI;
 import java.util.Locale;
 
 /**
- * Where a router is and how to talk to it.
+ * A router's address and transport.
  *
- * @param framing what carries the messages
+ * @param framing WebSocket or raw socket
  * @param isTls whether the connection is encrypted
  * @param host the host name or address; {@code localhost} for Unix sockets
  * @param port the port, -1 for Unix sockets
- * @param path the path of the HTTP request for WebSocket, else empty
+ * @param path the HTTP request path for WebSocket, otherwise empty
  * @param socketPath the path of the Unix socket, empty for TCP
  */
 public record Endpoint(
     Framing framing, boolean isTls, String host, int port, String path, String socketPath) {
 
-  /** What carries the messages. */
+  /** The protocol that frames the messages. */
   public enum Framing {
     WEBSOCKET,
     RAW
@@ -25,10 +25,10 @@ public record Endpoint(
   private static final int RAW_PORT = 18082;
 
   /**
-   * Reads a URL.
+   * Parses a URL.
    *
-   * @throws IllegalArgumentException when it is none of {@code ws}, {@code wss}, {@code rs}, {@code
-   *     rss}, {@code rs+unix} and {@code ws+unix}, or names no host
+   * @throws IllegalArgumentException if it has no host, or its scheme is not {@code ws}, {@code
+   *     wss}, {@code rs}, {@code rss}, {@code rs+unix} or {@code ws+unix}
    */
   public static Endpoint of(URI url) {
     String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
@@ -83,12 +83,12 @@ public record Endpoint(
     return !socketPath.isEmpty();
   }
 
-  /** Returns the host and port, or the socket, for people. */
+  /** Returns the host and port, or the socket path, for error messages. */
   String place() {
     return isUnix() ? socketPath : (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }
 
-  /** Returns how a URL begins that differs from this one in its encryption only. */
+  /** Returns the URL scheme for this framing, with or without TLS. */
   String scheme(boolean encrypted) {
     return (framing == Framing.RAW ? "rs" : "ws") + (encrypted ? "s://" : "://");
   }

@@ -33,9 +33,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes connections with Netty, all on one event loop. Names are looked up on a thread of their
- * own, because that may block. An address that has accepted the last connection and then said
- * nothing comes last: its process may be frozen, and others answer.
+ * Opens connections with Netty, all on one event loop. DNS lookups can block, so they run on a
+ * separate thread. An address that accepted the last connection but never finished the handshake is
+ * tried last, because its process may be frozen.
  */
 public final class NettyConnector implements Connector {
 
@@ -157,7 +157,7 @@ public final class NettyConnector implements Connector {
     return new HttpProxyHandler(proxy, parts[0], parts.length > 1 ? parts[1] : "");
   }
 
-  /** Tells the same each time that nothing has come for a while. */
+  /** Fires a fixed event each time that nothing has been read for a period. */
   private static final class Silence extends IdleStateHandler {
 
     private final IdleStateEvent event;

@@ -14,7 +14,7 @@ import java.time.Duration;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** A connection did not come about: the message tells where to, and what is probably wrong. */
+/** A failed connection attempt. The message has the address and the likely cause. */
 public final class NotConnectedException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -22,7 +22,7 @@ public final class NotConnectedException extends IOException {
     super("cannot connect to " + endpoint.place() + ": " + reason, cause);
   }
 
-  /** Nobody has accepted the connection. */
+  /** No address accepted the connection. */
   static NotConnectedException refused(ConnectorSettings settings, @Nullable Throwable cause) {
     Endpoint endpoint = settings.endpoint();
     String reason =
@@ -40,13 +40,13 @@ public final class NotConnectedException extends IOException {
     return new NotConnectedException(endpoint, culprit + reason, cause);
   }
 
-  /** The proxy on the way does not connect to it. */
+  /** The proxy did not open a tunnel. */
   static NotConnectedException byProxy(Endpoint endpoint, Throwable cause) {
     return new NotConnectedException(
         endpoint, "the proxy opened no tunnel: " + FailureText.of(cause), cause);
   }
 
-  /** Who has accepted it speaks something else. */
+  /** The peer accepted the connection, but the handshake failed. */
   static NotConnectedException misunderstood(Endpoint endpoint, @Nullable Throwable cause) {
     if (cause instanceof NotConnectedException known) {
       return known;
@@ -72,16 +72,14 @@ public final class NotConnectedException extends IOException {
     return new NotConnectedException(endpoint, reason, cause);
   }
 
-  /**
-   * Returns whether this is what servers answer to who asks for a page, or for none that they have.
-   */
+  /** Returns whether the response is an ordinary web page, or a 404. */
   private static boolean isPage(@Nullable HttpResponse response) {
     return response != null
         && (response.status().equals(HttpResponseStatus.OK)
             || response.status().equals(HttpResponseStatus.NOT_FOUND));
   }
 
-  /** Whoever is there says nothing: a TLS server waits for more than a raw socket's first bytes. */
+  /** The peer is silent. For example, a TLS server waits for more than a raw socket handshake. */
   static NotConnectedException unanswered(Endpoint endpoint, Duration limit) {
     String reason = "no answer within " + limit.toMillis() + " ms" + tlsHint(endpoint);
     return new NotConnectedException(endpoint, reason, null);

@@ -15,12 +15,12 @@ import io.netty.channel.unix.DomainSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 
-/** What the machine offers: epoll where it is present, else NIO. */
+/** Selects Netty's transport: epoll if it is available, otherwise NIO. */
 public final class Platform {
 
   private Platform() {}
 
-  /** Returns what event loops are made of. */
+  /** Returns the I/O handler factory for new event loops. */
   public static IoHandlerFactory ioHandlerFactory() {
     return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   }

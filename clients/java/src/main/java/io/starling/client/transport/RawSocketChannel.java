@@ -26,8 +26,8 @@ final class RawSocketChannel extends WampChannel {
   private int lengthMax;
 
   /**
-   * What was sent since the last flush: one buffer for many messages. It begins as large as the
-   * last one was, so that small messages that have to wait pin no more memory than they need.
+   * One buffer for all messages since the last flush. It starts at the size of the previous batch,
+   * so that small queued messages do not pin large buffers.
    */
   private @Nullable ByteBuf batch;
 
@@ -48,7 +48,7 @@ final class RawSocketChannel extends WampChannel {
     pipeline.addLast(new RawSocketChannel(offer, settings, listener));
   }
 
-  /** Returns the least exponent whose power of two is no less than a limit. */
+  /** Returns the base-2 logarithm of a limit, rounded up and clamped to the handshake's range. */
   private static int exponent(int bytes) {
     return Math.clamp(
         Integer.SIZE - Integer.numberOfLeadingZeros(bytes - 1),

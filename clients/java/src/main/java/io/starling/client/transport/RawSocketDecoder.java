@@ -19,16 +19,16 @@ import java.util.List;
 final class RawSocketDecoder extends ByteToMessageDecoder {
 
   /**
-   * The router agreed.
+   * The router has accepted the handshake.
    *
-   * @param lengthMax the longest message that the router takes
+   * @param lengthMax the longest message that the router accepts
    */
   record Agreed(int lengthMax) {}
 
   /** The router has answered a ping. */
   record Pong() {}
 
-  /** The beginning of an answer over HTTP: its four letters. */
+  /** "HTTP" in ASCII, with which an HTTP response starts. */
   private static final int HTTP = 0x48545450;
 
   private static final int TLS_ALERT = 0x1503;

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the connection of a relay has in addition to that of an ordinary client: it checks {@link
- * Liveness}, and it refuses a message that would make the router close the connection. As the first
- * handler of the pipeline, it sees bytes as they arrive. Confined to the event loop.
+ * The extra checks on a relay's connection: it monitors {@link Liveness}, and refuses a message
+ * that would make the router close the connection. As the first handler of the pipeline, it sees
+ * bytes as they arrive. Confined to the event loop.
  */
 public final class Relay extends ChannelInboundHandlerAdapter {
 

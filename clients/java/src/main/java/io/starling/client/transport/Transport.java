@@ -15,33 +15,31 @@ public interface Transport extends MessageSink, PayloadReader {
     return this;
   }
 
-  /** Returns the format that was agreed on. */
+  /** Returns the negotiated format. */
   SerializerFormat format();
 
   /**
    * Encodes a message without sending it.
    *
-   * @throws io.starling.wamp.serializer.UnrepresentableException when the format of the connection
-   *     cannot express the payload
+   * @throws io.starling.wamp.serializer.UnrepresentableException if the connection's format cannot
+   *     represent the payload
    */
   EncodedMessage encode(Message message);
 
   /**
-   * Returns what logins can be bound to.
+   * Returns the connection's TLS channel binding.
    *
    * @param type one of {@link ChannelBinding#TYPES}
-   * @return null when the connection has none of the type
+   * @return null if the connection has none of this type
    */
   @Nullable ChannelBinding binding(String type);
 
-  /** Lets leave what was sent since the last flush, in one write. */
+  /** Writes all messages since the last flush, in one write. */
   void flush();
 
-  /** Returns whether what waits to leave is within its bound; else hold new requests back. */
+  /** Returns false if the send buffer is full, so that new requests must wait. */
   boolean isWritable();
 
-  /**
-   * Closes the connection after what was flushed has left; the listener hears when it is closed.
-   */
+  /** Closes the connection after the flushed data is written, and then calls the listener. */
   void close();
 }

@@ -3,24 +3,24 @@ package io.starling.client.transport;
 import io.starling.wamp.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Hears what happens to a connection, on the home loop. */
+/** Receives a connection's messages and state changes, on the home loop. */
 public interface TransportListener {
 
-  /** Called when the connection is open and a serializer agreed on. */
+  /** Called when the connection is open and a serializer is negotiated. */
   void opened(Transport transport);
 
-  /** Called when a message came; its payload is borrowed. */
+  /** Called for each message. Its payload is borrowed. */
   void received(Message message);
 
-  /** Bytes came that are no message. */
+  /** Called when the received bytes are not a valid message. */
   void garbled(String text);
 
-  /** All that came at once was handed over: a good time to flush. */
+  /** Called after all messages of one read, which is a good time to flush. */
   void burstEnded();
 
   /** {@link Transport#isWritable()} is true again. */
   void writable();
 
-  /** Called when the connection is closed, or never opened; the last thing heard. */
+  /** The last call: the connection has closed, or has failed to open. */
   void closed(@Nullable Throwable cause);
 }

@@ -28,8 +28,8 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last handler of a connection: turns frames into messages and back. What differs between
- * WebSocket and raw sockets is in the subclasses. Confined to its event loop.
+ * The last handler of a connection, which converts between frames and messages. Subclasses
+ * implement WebSocket and raw sockets. Confined to its event loop.
  */
 abstract class WampChannel extends ChannelInboundHandlerAdapter implements Transport {
 
@@ -38,12 +38,12 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
       new FastThreadLocal<>() {
         @Override
         protected Serializers initialValue() {
-          // A result can wrap a payload that has all the levels that the router accepts.
+          // A result can wrap a payload that is already at the router's nesting limit.
           return new Serializers(Serializers.NESTING_LIMIT);
         }
       };
 
-  /** What a connection has that was ready for messages once. */
+  /** Marks a channel that has completed its handshake. */
   private static final AttributeKey<Boolean> OPENED =
       AttributeKey.valueOf(WampChannel.class, "opened");
 
@@ -70,13 +70,13 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
     this.reader = relay == null ? this : new OpaquePayloads(this);
   }
 
-  /** Returns the bytes of the message in a frame, or null when the frame has none for us. */
+  /** Returns the bytes of the message in a frame, or null if it has no message. */
   abstract @Nullable ByteBuf content(Object frame);
 
-  /** Returns a frame that the peer answers. */
+  /** Returns a ping frame. */
   abstract Object ping(ChannelHandlerContext ctx);
 
-  /** The connection is ready for messages in this format. */
+  /** Called when the handshake has negotiated this format. */
   final void open(SerializerFormat format) {
     serializer = SERIALIZERS.get().of(format);
     context().channel().attr(OPENED).set(true);
@@ -92,7 +92,7 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
     return channel.hasAttr(OPENED);
   }
 
-  /** Remembers why the connection is about to close. */
+  /** Closes the connection, and records the first reason. */
   final void fail(String text) {
     fail(new IOException(text));
   }
@@ -205,7 +205,7 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
     ctx.fireChannelInactive();
   }
 
-  /** Counts what was sent, and leaves with the next flush. */
+  /** Counts bytes that wait for the next flush. */
   final void sent(int bytes) {
     unflushedBytes += bytes;
   }
@@ -221,7 +221,7 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
   @Override
   public boolean isWritable() {
     Channel channel = context().channel();
-    // TLS counts what waits only once it was flushed.
+    // With TLS, Netty counts pending bytes only after a flush.
     return !channel.isActive()
         || (channel.isWritable()
             && unflushedBytes <= channel.config().getWriteBufferHighWaterMark());

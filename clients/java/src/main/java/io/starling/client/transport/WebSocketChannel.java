@@ -61,7 +61,7 @@ final class WebSocketChannel extends WampChannel {
             settings.serializers().stream()
                 .map(SerializerFormat::subprotocol)
                 .collect(Collectors.joining(",")))
-        .generateOriginHeader(false) // That is for web pages, and routers judge them by it.
+        .generateOriginHeader(false) // Routers would take the client for a web page.
         .dropPongFrames(false)
         .allowExtensions(settings.compression())
         .maxFramePayloadLength(settings.messageBytesMax())
@@ -108,7 +108,7 @@ final class WebSocketChannel extends WampChannel {
     return null;
   }
 
-  /** A frame each: they are masked one by one. */
+  /** Writes a separate frame for each message, because each frame has its own mask. */
   @Override
   public void send(Message message) {
     ByteBuf out = context().alloc().buffer(INITIAL_BYTES);

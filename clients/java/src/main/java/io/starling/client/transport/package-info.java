@@ -1,11 +1,11 @@
 /**
- * The shell of the client: connections over WebSocket, raw TCP and Unix sockets on Netty, each with
- * one serializer.
+ * The client's I/O layer: Netty connections over WebSocket, raw TCP and Unix sockets, each with one
+ * serializer.
  *
  * <p>Start here: {@link io.starling.client.transport.Connector}, {@link
  * io.starling.client.transport.NettyConnector}.
  *
- * <p>Threads: a connection and its listener live on the event loop of their client.
+ * <p>Threads: a connection and its listener are confined to their client's event loop.
  */
 @NullMarked
 package io.starling.client.transport;
