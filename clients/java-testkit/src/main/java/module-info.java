@@ -1,4 +1,4 @@
-/** An embedded router for tests, as an extension of JUnit. */
+/** An embedded router for tests, as a JUnit extension. */
 module io.starling.testkit {
   requires static transitive org.jspecify;
   requires transitive io.starling.client;

@@ -32,8 +32,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A router in this process, open to anonymous clients over WebSocket and raw TCP on free ports of
- * the loopback address. For tests without JUnit's help; {@link StarlingTest} makes one for a test.
+ * A router in this process, open to anonymous clients over WebSocket and raw TCP on free loopback
+ * ports. Use it directly, or let {@link StarlingTest} start one for a JUnit test.
  *
  * {@snippet :
  * try (EmbeddedRouter router = EmbeddedRouter.start("realm1");
@@ -42,8 +42,7 @@ import java.util.concurrent.TimeoutException;
  * }
  * }
  *
- * <p>May be used from any thread. {@link #close()} also closes the clients that {@link #connect}
- * made.
+ * <p>May be used from any thread. {@link #close()} also closes the clients from {@link #connect}.
  */
 public final class EmbeddedRouter implements AutoCloseable {
 
@@ -80,7 +79,7 @@ public final class EmbeddedRouter implements AutoCloseable {
     return start(Ports.open(RealmDirectory.of(realms)));
   }
 
-  /** Starts a router that has others say which realms there are, who may join and do what. */
+  /** Starts a router whose realms, authentication and authorization come from the given ports. */
   public static EmbeddedRouter start(Ports ports) {
     Router router = new Router(LIMITS, ports, Router.Randomness.secure(), LOOPS, System.nanoTime());
     router.setWallClock(System.currentTimeMillis(), System.nanoTime());
@@ -98,12 +97,12 @@ public final class EmbeddedRouter implements AutoCloseable {
     return router;
   }
 
-  /** Returns where WebSocket clients connect. */
+  /** Returns the WebSocket URL. */
   public URI url() {
     return webSocketUrl;
   }
 
-  /** Returns where clients connect over a transport. */
+  /** Returns the URL for a transport. */
   public URI url(RouterTransport kind) {
     return switch (kind) {
       case WEBSOCKET -> webSocketUrl;
@@ -112,10 +111,10 @@ public final class EmbeddedRouter implements AutoCloseable {
   }
 
   /**
-   * Opens a further listener, with TLS for example.
+   * Opens an additional listener, for example with TLS.
    *
    * @return the addresses it listens on
-   * @throws UncheckedIOException when it cannot be opened
+   * @throws UncheckedIOException if it cannot be opened
    */
   public List<SocketAddress> open(Listener listener) {
     try {
@@ -141,17 +140,17 @@ public final class EmbeddedRouter implements AutoCloseable {
     return client;
   }
 
-  /** Begins the configuration of a client of this router, over WebSocket. */
+  /** Returns a configuration builder for a WebSocket client of this router. */
   public ClientConfig.Builder config(String realm) {
     return config(realm, RouterTransport.WEBSOCKET);
   }
 
-  /** Begins the configuration of a client of this router. */
+  /** Returns a configuration builder for a client of this router. */
   public ClientConfig.Builder config(String realm, RouterTransport kind) {
     return ClientConfig.builder(url(kind).toString(), realm).loops(clientLoops);
   }
 
-  /** Closes the clients that were made here, then the router. */
+  /** Closes the clients from {@code connect}, and then the router. */
   @Override
   public void close() {
     List<WampClient> open;
@@ -175,7 +174,7 @@ public final class EmbeddedRouter implements AutoCloseable {
     return "127.0.0.1:" + address.getPort();
   }
 
-  /** Connects a client that its user closes. */
+  /** Connects a client that the caller must close. */
   static WampClient join(ClientConfig config) {
     CompletableFuture<WampClient> joining = WampClient.connect(config);
     try {

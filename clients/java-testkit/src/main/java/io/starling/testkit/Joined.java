@@ -6,15 +6,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Says what an injected {@link io.starling.client.WampClient} has joined, and how. */
+/** Selects the realm and transport of an injected {@link io.starling.client.WampClient}. */
 @Documented
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Joined {
 
-  /** The realm; empty for the first of the router. */
+  /** The realm; empty for the router's first realm. */
   String realm() default "";
 
-  /** How it is connected. */
+  /** The client's transport. */
   RouterTransport over() default RouterTransport.WEBSOCKET;
 }

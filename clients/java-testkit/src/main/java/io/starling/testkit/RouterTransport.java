@@ -1,6 +1,6 @@
 package io.starling.testkit;
 
-/** How a test talks to its router. */
+/** The transport between a test and its router. */
 public enum RouterTransport {
   /** {@code ws://127.0.0.1:port/ws}. */
   WEBSOCKET,

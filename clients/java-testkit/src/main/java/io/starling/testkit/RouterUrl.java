@@ -6,12 +6,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Says which URL of the router an injected {@link java.net.URI} or {@code String} is. */
+/** Selects which router URL is injected into a {@link java.net.URI} or {@code String}. */
 @Documented
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RouterUrl {
 
-  /** How the test connects. */
+  /** The URL's transport. */
   RouterTransport value() default RouterTransport.WEBSOCKET;
 }

@@ -12,8 +12,8 @@ import org.testcontainers.utility.DockerImageName;
 /**
  * A Starling node in a container, for tests with Testcontainers. Unlike {@link StarlingTest} it is
  * the whole product, with logins, permissions, administration and gateways. Add {@code
- * org.testcontainers:testcontainers-junit-jupiter} to your project, which the testkit does not
- * bring along.
+ * org.testcontainers:testcontainers-junit-jupiter} to your project, because the testkit does not
+ * include it.
  *
  * {@snippet :
  * @Container
@@ -22,10 +22,10 @@ import org.testcontainers.utility.DockerImageName;
  * WampClient client = WampClient.connect(STARLING.getUrl(), "realm1").join();
  * }
  *
- * <p>The realm {@code realm1} is open to everybody, unless {@link #withRealms} or {@link
- * #withConfiguration} defines others.
+ * <p>The realm {@code realm1} has security disabled, and is the only realm unless {@link
+ * #withRealms} or {@link #withConfiguration} defines others.
  */
-@SuppressWarnings("exports") // Testcontainers is on the class path of whoever uses it.
+@SuppressWarnings("exports") // Its users have Testcontainers on their class path.
 public final class StarlingContainer extends GenericContainer<StarlingContainer> {
   private static final int HTTP = 18080;
   private static final int ADMIN_HTTP = 18081;
@@ -35,12 +35,12 @@ public final class StarlingContainer extends GenericContainer<StarlingContainer>
   /** Testcontainers' default of a minute is too short for a JVM on a busy build machine. */
   private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(3);
 
-  /** Makes a container of an image, which {@code docker/build} or {@code docker build} makes. */
+  /** Creates a container from an image built by {@code docker/build} or {@code docker build}. */
   public StarlingContainer(String image) {
     this(DockerImageName.parse(image));
   }
 
-  /** Makes a container of an image. */
+  /** Creates a container from an image. */
   public StarlingContainer(DockerImageName image) {
     super(image);
     withExposedPorts(HTTP, ADMIN_HTTP, RAW_TCP);
@@ -48,7 +48,7 @@ public final class StarlingContainer extends GenericContainer<StarlingContainer>
     waitingFor(new UntilReady().withStartupTimeout(STARTUP_TIMEOUT));
   }
 
-  /** Has these realms, open to everybody, in place of {@code realm1}. */
+  /** Replaces {@code realm1} with these realms, which have security disabled. */
   public StarlingContainer withRealms(String... uris) {
     return withEnv(
         REALMS,
@@ -57,23 +57,23 @@ public final class StarlingContainer extends GenericContainer<StarlingContainer>
             .collect(Collectors.joining(", ", "[", "]")));
   }
 
-  /** Has the node read this configuration, which defines all realms. */
+  /** Sets the node's configuration file, which must define all realms. */
   public StarlingContainer withConfiguration(Transferable file) {
     getEnvMap().remove(REALMS);
     return withCopyToContainer(file, "/etc/starling/starling.yaml");
   }
 
-  /** Returns where WebSocket clients connect: {@code ws://localhost:32768/ws}. */
+  /** Returns the WebSocket URL, such as {@code ws://localhost:32768/ws}. */
   public String getUrl() {
     return "ws://" + address(HTTP) + "/ws";
   }
 
-  /** Returns where clients connect over raw TCP: {@code rs://localhost:32769}. */
+  /** Returns the raw TCP URL, such as {@code rs://localhost:32769}. */
   public String getRawTcpUrl() {
     return "rs://" + address(RAW_TCP);
   }
 
-  /** Returns where the node is administered over HTTP, and has its metrics. */
+  /** Returns the HTTP URL for administration and metrics. */
   public String getAdminUrl() {
     return "http://" + address(ADMIN_HTTP);
   }

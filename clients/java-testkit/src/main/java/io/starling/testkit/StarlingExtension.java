@@ -13,15 +13,15 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * The extension behind {@link StarlingTest}. A router is kept in the store of the context that the
- * annotation stands on, a client in the store of the context that asked for it; JUnit closes what
- * is in a store, the latest first, when its context ends.
+ * The JUnit extension for {@link StarlingTest}. A router is stored in the annotated context, and a
+ * client in the context that requested it. When a context ends, JUnit closes its stored values in
+ * reverse order.
  */
 public final class StarlingExtension implements ParameterResolver {
 
   private static final Namespace NAMESPACE = Namespace.create(StarlingExtension.class);
 
-  /** Made by JUnit. */
+  /** Called by JUnit. */
   public StarlingExtension() {}
 
   /** The router of a context with its realms. */
@@ -33,7 +33,7 @@ public final class StarlingExtension implements ParameterResolver {
     }
   }
 
-  /** Returns what a constructor asks for lives as long as the test that it is constructed for. */
+  /** Makes a constructor's injected parameters last as long as the test method. */
   @Override
   public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
     return ExtensionContextScope.TEST_METHOD;
@@ -82,7 +82,7 @@ public final class StarlingExtension implements ParameterResolver {
     return client;
   }
 
-  /** Returns the router of the nearest context that the annotation stands on. */
+  /** Returns the router of the nearest annotated context. */
   private static Started started(ExtensionContext context) {
     for (Optional<ExtensionContext> at = Optional.of(context);
         at.isPresent();
@@ -90,7 +90,7 @@ public final class StarlingExtension implements ParameterResolver {
       Optional<StarlingTest> annotation =
           AnnotationSupport.findAnnotation(at.get().getElement(), StarlingTest.class);
       if (annotation.isPresent()) {
-        // A store also gives what is under the same key in the stores around it.
+        // A store inherits the keys of its ancestors, so each context needs its own key.
         String key = at.get().getUniqueId();
         return store(at.get())
             .computeIfAbsent(key, absent -> start(annotation.get()), Started.class);

@@ -26,16 +26,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  *
  * <p>On a class, all its tests share one router, nested classes included; on a method, that test
- * has its own. Parameters of tests, of life cycle methods and of constructors may be
+ * has its own. Parameters of tests, of lifecycle methods and of constructors may be
  *
  * <ul>
  *   <li>{@link io.starling.client.WampClient}: a new client, joined; see {@link Joined}
- *   <li>{@link java.net.URI}: where the router is; see {@link RouterUrl}
+ *   <li>{@link java.net.URI}: the router's URL; see {@link RouterUrl}
  *   <li>{@link EmbeddedRouter}: the router itself
  * </ul>
  *
- * <p>A client is closed after what asked for it: after the test, or, asked for by a method that
- * runs once for all tests, after the last of them. Routers are closed after their clients.
+ * <p>A client is closed after the test that requested it, or after the last test if a class-level
+ * lifecycle method requested it. Routers are closed after their clients.
  */
 @Documented
 @Inherited
@@ -44,6 +44,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(StarlingExtension.class)
 public @interface StarlingTest {
 
-  /** The realms of the router; clients join the first unless they say otherwise. */
+  /** The router's realms. Clients join the first by default. */
   String[] realms() default {"realm1"};
 }
