@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Lets everybody in without proof, as role {@code anonymous}. */
+/** Admits clients without credentials, with the role {@code anonymous}. */
 public final class AnonymousAuthenticator implements Authenticator {
 
   private static final String METHOD = "anonymous";

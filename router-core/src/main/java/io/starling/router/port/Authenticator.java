@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who a client is: the port of authentication (WAMP, "Authentication").
+ * Authenticates clients (WAMP, "Authentication").
  *
  * <p>Threads: called on the client's home loop and must not block it. An authenticator that has to
  * wait keeps the continuation and calls it later, from any thread.
@@ -20,14 +20,13 @@ public interface Authenticator {
    * Begins an attempt for a HELLO. The router also starts an attempt when an open session renews
    * its ticket or token, and answers the challenge with the new credential.
    *
-   * @param attempt who wants to join what
-   * @param next takes the one next step, at once or later
+   * @param next called once with the next step, immediately or later
    */
   void begin(Attempt attempt, Consumer<Step> next);
 
   /**
-   * A client has said that it logs out: GOODBYE with {@code wamp.close.logout}. What it has logged
-   * in with shall not be of use any longer, if that can be.
+   * Called when a client sends GOODBYE with {@code wamp.close.logout}. Revokes its credential, if
+   * possible.
    */
   default void loggedOut(Uri realm, Principal principal) {}
 
@@ -53,7 +52,7 @@ public interface Authenticator {
     return false;
   }
 
-  /** Who has chosen the realm of an attempt. */
+  /** How the realm of an attempt was chosen. */
   enum RealmChoice {
     /** An HTTP endpoint, an MQTT listener or a renewal. The session cannot be in another realm. */
     FIXED,
@@ -66,13 +65,10 @@ public interface Authenticator {
   /**
    * An attempt to join a realm.
    *
-   * @param realm the realm, which exists
+   * @param realm an existing realm
    * @param session the id that the session will have
-   * @param hello the details of HELLO
-   * @param origin where the connection came from
    * @param randomAuthid an identity for a client that has none: random, at least 96 bits
-   * @param gone completed when the client does not wait for a decision any more, on its loop
-   * @param choice who has chosen the realm
+   * @param gone completed on the client's loop when the client stops waiting for a decision
    */
   record Attempt(
       Uri realm,
@@ -94,19 +90,19 @@ public interface Authenticator {
       this(realm, session, hello, origin, randomAuthid, gone, RealmChoice.FIXED);
     }
 
-    /** An attempt of a client that waits as long as it takes. */
+    /** An attempt whose client never stops waiting. */
     public Attempt(
         Uri realm, long session, HelloDetails hello, Origin origin, String randomAuthid) {
       this(realm, session, hello, origin, randomAuthid, new CompletableFuture<>());
     }
   }
 
-  /** The client's answer to a challenge. */
+  /** Verifies the client's response to a challenge. */
   interface Answer {
     /**
-     * Judges an AUTHENTICATE.
+     * Verifies an AUTHENTICATE.
      *
-     * @param next takes the one next step, at once or later
+     * @param next called once with the next step, immediately or later
      */
     void judge(String signature, Map<String, Object> extra, Consumer<Step> next);
 
@@ -116,24 +112,24 @@ public interface Authenticator {
     }
   }
 
-  /** What comes next in an attempt. */
+  /** The next step of an attempt. */
   sealed interface Step permits Accept, Challenge, Deny, Postpone {}
 
   /**
-   * The client is let in.
+   * Admits the client.
    *
    * @param expires when the router ends the session; null for never
-   * @param realm the realm that the client joins in place of the attempt's, or null
+   * @param realm the realm that the client joins instead of the attempt's, or null
    */
   record Accept(Principal principal, @Nullable Instant expires, @Nullable Uri realm)
       implements Step {
 
-    /** The client is let into the realm of its attempt. */
+    /** Admits the client to the realm of its attempt. */
     public Accept(Principal principal, @Nullable Instant expires) {
       this(principal, expires, null);
     }
 
-    /** The client is let in for as long as it likes. */
+    /** Admits the client without an expiry time. */
     public Accept(Principal principal) {
       this(principal, null);
     }
@@ -144,7 +140,7 @@ public interface Authenticator {
     }
   }
 
-  /** The client has to prove who it is. */
+  /** Sends CHALLENGE to the client. */
   record Challenge(String method, Map<String, Object> extra, Answer answer) implements Step {
 
     /**
@@ -166,8 +162,8 @@ public interface Authenticator {
   record Deny(Uri reason, @Nullable String message) implements Step {}
 
   /**
-   * Nothing can be decided now, and that will pass: the router hangs up without a word, so that the
-   * client comes again by itself.
+   * A decision is temporarily impossible. The router closes the connection without ABORT, so that
+   * the client reconnects.
    */
   record Postpone() implements Step {}
 }

@@ -3,17 +3,17 @@ package io.starling.router.port;
 import io.starling.wamp.uri.Uri;
 
 /**
- * Knows what sessions may do: the port of authorisation.
+ * Provides the permissions of each realm.
  *
  * <p>Threads: called from any loop; must not block.
  */
 @FunctionalInterface
 public interface Authorizer {
 
-  /** Allows everything to everybody. */
+  /** Allows every request. */
   Authorizer ALLOW_ALL = realm -> RealmRights.ALL;
 
-  /** What is done with a URI. */
+  /** An operation on a URI. */
   enum Action {
     CALL,
     REGISTER,
@@ -21,10 +21,7 @@ public interface Authorizer {
     SUBSCRIBE
   }
 
-  /**
-   * Returns the rights in a realm. A loop asks once for a realm and keeps the answer, until the
-   * realm is closed.
-   */
+  /** Returns a realm's permissions. Each loop caches the result until the realm is closed. */
   RealmRights in(Uri realm);
 
   /**

@@ -6,26 +6,23 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long the calls of a realm took on one loop: how many took at most so long, and all of them
- * together. As {@link Counters}, these are plain numbers that only the loop writes and anybody may
- * read, a little late. They take memory from the first call on.
+ * Histograms of a realm's call durations on one loop. As with {@link Counters}, only the loop
+ * writes them, and any thread can read slightly stale values. The array is allocated for the first
+ * call.
  */
-@SuppressWarnings("EnumOrdinal") // A time is two additions to a plain array.
+@SuppressWarnings("EnumOrdinal") // Recording a duration is two additions to a plain array.
 public final class CallTimes {
 
-  /** How a call has ended. */
   public enum Outcome {
-    /** With a result. */
     RESULT,
-    /** With an error. */
     ERROR
   }
 
-  /** Who had the call. */
+  /** Where the time was spent. */
   public enum Part {
-    /** The callee, with the network to it and back. */
+    /** In the callee, including the network round trip. */
     CALLEE,
-    /** The router: from a message of one client to the one that it sends to the other. */
+    /** In the router, from receiving one client's message to sending it to the other. */
     ROUTER
   }
 
@@ -49,7 +46,9 @@ public final class CallTimes {
   private static final long[] BOUNDS =
       Arrays.stream(BOUNDS_MICROS).map(TimeUnit.MICROSECONDS::toNanos).toArray();
 
-  /** A number for each bound, one for what took longer, and the sum of all in nanoseconds. */
+  /**
+   * The length of a histogram: a bucket per bound, an overflow bucket, and the sum in nanoseconds.
+   */
   public static final int NUMBERS = BOUNDS.length + 2;
 
   private static final int PARTS = Part.values().length;
@@ -57,10 +56,9 @@ public final class CallTimes {
 
   private volatile long[] numbers = NONE;
 
-  /** Makes times of no calls. */
   public CallTimes() {}
 
-  /** Returns the bounds in nanoseconds, the least first. */
+  /** Returns the buckets' upper bounds in nanoseconds, in ascending order. */
   public static long[] bounds() {
     return BOUNDS.clone();
   }
@@ -81,7 +79,7 @@ public final class CallTimes {
     return (outcome.ordinal() * PARTS + part.ordinal()) * NUMBERS;
   }
 
-  /** Returns the index of the number that counts a duration. */
+  /** Returns the index of a duration's bucket. */
   static int bucket(long nanos) {
     int bound = 0;
     while (bound < BOUNDS.length && nanos > BOUNDS[bound]) {
@@ -99,7 +97,7 @@ public final class CallTimes {
     ELEMENT.setOpaque(numbers, i, numbers[i] + by);
   }
 
-  /** Adds the {@link #NUMBERS} of a part to others; from any thread. */
+  /** Adds one histogram's {@link #NUMBERS} values to {@code sums}; from any thread. */
   public void addTo(long[] sums, Outcome outcome, Part part) {
     long[] present = numbers;
     int first = first(outcome, part);

@@ -5,22 +5,21 @@ import java.security.cert.X509Certificate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What ties a login to the connection that it is made over (RFC 5056). Nothing is computed before
- * it is asked for.
+ * The channel bindings (RFC 5056) that tie a login to its connection. They are computed lazily.
  *
  * <p>Threads: safe for all.
  */
 @FunctionalInterface
 public interface ChannelBindings {
 
-  /** Those of a connection that is not encrypted: none. */
+  /** For an unencrypted connection, which has no bindings. */
   ChannelBindings NONE = type -> null;
 
   /**
    * Returns the connection's binding of a type.
    *
-   * @param type such as {@code tls-exporter}, in a client's words
-   * @return null when the connection has none
+   * @param type the name that the client sent, such as {@code tls-exporter}
+   * @return null if the connection has none
    */
   @Nullable ChannelBinding of(String type);
 

@@ -2,7 +2,7 @@ package io.starling.router.port;
 
 import java.util.Locale;
 
-/** Why the router closes a connection; each is a value of the label {@code cause} of a metric. */
+/** Why the router closes a connection. Metrics report it in the label {@code cause}. */
 public enum CloseCause {
   /** The session was closed with GOODBYE, and no new one was opened in time. */
   GOODBYE,
@@ -10,17 +10,17 @@ public enum CloseCause {
   PEER_ABORT,
   /** The router refused the session with ABORT. */
   REFUSED,
-  /** The peer broke the protocol. */
+  /** The peer violated the protocol. */
   PROTOCOL_VIOLATION,
-  /** No HELLO came in time. */
+  /** No HELLO arrived in time. */
   HELLO_TIMEOUT,
-  /** No GOODBYE came in time after the router's own. */
+  /** The client did not answer the router's GOODBYE in time. */
   GOODBYE_TIMEOUT,
   /** The session's outbound queue passed its hard limit. */
   SLOW_RECEIVER,
-  /** The session kept sending many times what a rate allows. */
+  /** The session kept sending far above a rate limit. */
   FLOOD,
-  /** The client has come back on another connection. */
+  /** The session was resumed on another connection. */
   RESUMED,
   /** The router failed while handling a message of the session. */
   INTERNAL_ERROR,
@@ -28,10 +28,10 @@ public enum CloseCause {
   SHUTDOWN,
   /** The router stops or the credential has expired. The client gets no GOODBYE, and reconnects. */
   HANG_UP,
-  /** The router can let nobody in just now: the client is told nothing, too, and comes back. */
+  /** Logins are temporarily impossible. The client gets no ABORT, and reconnects. */
   POSTPONED;
 
-  /** Returns whether the client is to take this for a lost connection. */
+  /** Returns whether the client should see this as a lost connection. */
   public boolean isSilent() {
     return this == HANG_UP || this == POSTPONED;
   }

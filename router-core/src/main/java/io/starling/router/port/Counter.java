@@ -1,10 +1,8 @@
 package io.starling.router.port;
 
-/** What the core counts, per loop; {@code docs/metrics.md} says what each means. */
+/** The core's per-loop counters, which {@code docs/metrics.md} explains. */
 public enum Counter {
-  /** Connections opened. */
   CONNECTIONS_OPENED,
-  /** Connections closed. */
   CONNECTIONS_CLOSED,
   /** Sessions opened with WELCOME. */
   SESSIONS_OPENED,
@@ -20,19 +18,19 @@ public enum Counter {
   SESSIONS_RENEWED,
   /** Attempts to renew a credential that were denied or could not be decided. */
   RENEWALS_REFUSED,
-  /** Sessions ended because they kept sending many times what a rate allows. */
+  /** Sessions closed because they kept sending far above a rate limit. */
   SESSIONS_FLOODING,
-  /** Sessions that were not read from for a while because of a rate. */
+  /** Sessions whose reading was paused by a rate limit. */
   SESSIONS_DELAYED,
-  /** Sessions that outlived their transport and wait for their clients. */
+  /** Sessions that lost their transport and began to wait for resumption. */
   SESSIONS_DETACHED,
-  /** Sessions that went on, on another connection. */
+  /** Sessions resumed on another connection. */
   SESSIONS_RESUMED,
-  /** Sessions ended because their clients did not come back in time. */
+  /** Detached sessions that were not resumed in time. */
   SESSIONS_ABANDONED,
-  /** Sessions without a transport ended because there was no room to keep them or what they got. */
+  /** Detached sessions ended because there was no room for them or their messages. */
   SESSIONS_DETACHED_DROPPED,
-  /** Clients that wanted to go on with a session and could not. */
+  /** Failed attempts to resume a session. */
   RESUMES_REFUSED,
   /** Messages received from clients. */
   MESSAGES_RECEIVED,
@@ -44,23 +42,23 @@ public enum Counter {
   EVENTS_RETAINED,
   /** Publications not retained because their realm or topic has no room for them. */
   RETENTIONS_REFUSED,
-  /** Publications that were repetitions of others, and reached nobody. */
+  /** Publications skipped as duplicates. */
   PUBLICATIONS_REPEATED,
   /** Deduplication ids that were evicted before they expired. */
   DEDUPLICATION_IDS_EVICTED,
-  /** Publications remembered in a history, once for each. */
+  /** Publications stored in a history, counted once per history. */
   HISTORY_EVENTS,
-  /** Publications not remembered in a history because one alone takes more than it may. */
+  /** Publications not stored because they alone exceed the history's size limit. */
   HISTORY_EVENTS_REFUSED,
   /**
    * Publications to a durable topic that were not stored, because only some sessions are eligible.
    */
   HISTORY_EVENTS_SKIPPED,
-  /** Events that a history forgot because it has too many. */
+  /** Events evicted by a history's count limit. */
   HISTORY_EVENTS_FORGOTTEN_NUMBER,
-  /** Events that a history forgot because they take too many bytes. */
+  /** Events evicted by a history's size limit. */
   HISTORY_EVENTS_FORGOTTEN_SIZE,
-  /** Events that a history forgot because their time was over. */
+  /** Events that expired from a history. */
   HISTORY_EVENTS_FORGOTTEN_TIME,
   /** EVENT messages sent. */
   EVENTS,
@@ -72,33 +70,33 @@ public enum Counter {
   RESULTS,
   /** ERROR messages sent. */
   ERRORS,
-  /** Calls that passed their time limit. */
+  /** Calls that timed out. */
   CALL_TIMEOUTS,
   /** A callee's circuit breaker opened. */
   CIRCUIT_BREAKERS_OPENED,
   /** A callee was unavailable, and its call offered to another one. */
   CALLS_REROUTED,
-  /** Calls whose arguments were not kept for another callee because too many are. */
+  /** Calls whose arguments were not kept for rerouting, for lack of memory. */
   CALLS_NOT_KEPT,
-  /** Calls whose callee's node could not be reached any more before it answered. */
+  /** Calls whose callee's node became unreachable before it answered. */
   CALLS_LOST,
   /** Calls cancelled by their callers. */
   CALLS_CANCELED,
-  /** Sessions ended for breaking the protocol. */
+  /** Sessions closed for a protocol violation. */
   PROTOCOL_VIOLATIONS,
-  /** Messages that broke the protocol and were refused, while their sessions went on. */
+  /** Malformed messages that were refused without closing the session. */
   MESSAGES_MALFORMED,
   /** Events dropped because the receiver's outbound queue was over its soft limit. */
   EVENTS_DROPPED_SLOW_RECEIVER,
   /** Events dropped because the mailbox of the receiver's loop was over its limit. */
   EVENTS_DROPPED_MAILBOX,
-  /** Events dropped because too much waited for the network to another node. */
+  /** Events dropped because the queue for another node was full. */
   EVENTS_DROPPED_LINK,
-  /** Events dropped because they are longer than the receiver takes. */
+  /** Events dropped because they exceed the receiver's maximum message size. */
   EVENTS_DROPPED_TOO_LONG,
   /** Events dropped because the receiver's serializer cannot express them. */
   EVENTS_DROPPED_UNREPRESENTABLE,
-  /** Integers that became floats because the receiver's serializer has none as large. */
+  /** Integers converted to floats because they exceed the range of the receiver's serializer. */
   INTEGERS_ROUNDED,
   /** Retained events that a new subscriber did not get because there are too many of them. */
   EVENTS_DROPPED_REPLAY,
@@ -106,15 +104,15 @@ public enum Counter {
   PUBLICATIONS_REFUSED,
   /** Progressive results dropped because the caller had not asked for them. */
   PROGRESS_DROPPED,
-  /** Publishers that were not read from for a while because of a slow receiver. */
+  /** Publishers whose reading was paused because of a slow receiver. */
   PUBLISHERS_PAUSED,
   /** Sessions closed because their outbound queue passed a limit. */
   SLOW_RECEIVERS_CLOSED,
   /** Sessions refused because the node is short of memory. */
   MEMORY_SESSIONS_REFUSED,
-  /** Times that a publisher was not read from for a moment because of that. */
+  /** Pauses in reading from a publisher because the node is short of memory. */
   MEMORY_PUBLISHERS_SLOWED,
-  /** Sessions closed because of that: those that took most. */
+  /** Sessions closed to free memory, largest first. */
   MEMORY_SESSIONS_CLOSED,
   /** Calls refused because the caller has too many open. */
   CALLS_REFUSED_PENDING,
@@ -126,15 +124,15 @@ public enum Counter {
   SUBSCRIPTIONS_REFUSED_LIMIT,
   /** Testaments refused because the session has too many. */
   TESTAMENTS_REFUSED_LIMIT,
-  /** Memberships ended because the session may not subscribe any more. */
+  /** Memberships ended because the session lost the permission to subscribe. */
   SUBSCRIPTIONS_REVOKED,
-  /** Registrations ended because the session may not register any more. */
+  /** Registrations ended because the session lost the permission to register. */
   REGISTRATIONS_REVOKED,
-  /** Requests refused because the session may not do that. */
+  /** Requests refused for lack of permission. */
   NOT_AUTHORIZED,
   /** Requests refused because the authorizer failed. */
   AUTHORIZER_FAILURES,
-  /** Questions to procedures of clients that decide what sessions may do. */
+  /** Calls to dynamic authorizers. */
   AUTHORIZATIONS_ASKED,
   /** Messages whose handling failed inside the router: bugs. */
   INTERNAL_ERRORS

@@ -5,8 +5,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * The counters of one loop: plain numbers that only the loop writes and anybody may read, a little
- * late. The hot path pays one addition and shares no cache line with other loops.
+ * The counters of one loop. Only the loop writes them, and any thread can read slightly stale
+ * values. The hot path pays one addition and shares no cache line with other loops.
  */
 @SuppressWarnings("EnumOrdinal") // A counter is one addition to a plain array.
 public final class Counters {
@@ -55,7 +55,7 @@ public final class Counters {
     return (long) ELEMENT.getOpaque(lost, cause.ordinal());
   }
 
-  /** Returns how often callers got an error, or any that is not known; from any thread. */
+  /** Returns how often callers got an error. Unknown errors share one count. From any thread. */
   public long callErrors(Uri error) {
     return (long) ELEMENT.getOpaque(callErrors, KnownErrors.placeOf(error));
   }

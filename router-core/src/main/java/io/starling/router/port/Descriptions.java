@@ -4,11 +4,11 @@ import io.starling.wamp.uri.Uri;
 import java.util.Map;
 
 /**
- * What administrators have written of procedures and topics: the port of the modules that keep it.
- * It counts for more than what a callee says.
+ * The descriptions of procedures and topics that administrators have stored. They override a
+ * callee's own description.
  *
- * <p>Threads: called from any loop; must not block. The maps do not change any more: another state
- * is another map.
+ * <p>Threads: called from any loop; must not block. The maps are immutable, so each change yields a
+ * new map.
  */
 @FunctionalInterface
 public interface Descriptions {
@@ -16,7 +16,7 @@ public interface Descriptions {
   /** The option of REGISTER by which a callee describes its procedure. */
   String OPTION = "x_description";
 
-  /** Nothing is written. */
+  /** Has no descriptions. */
   Descriptions NONE = realm -> Map.of();
 
   /** The maximum number of prefixes in one call of {@code starling.procedure.list}. */

@@ -2,12 +2,12 @@ package io.starling.router.port;
 
 /** How clients learn that the router stops. */
 public enum DisconnectMode {
-  /** By GOODBYE, as WAMP has it. Several client libraries take it for the end and stay away. */
+  /** With GOODBYE, as WAMP specifies. Several client libraries do not reconnect after it. */
   GOODBYE,
 
   /**
-   * The connection ends without a word, as if the router had died: clients of all libraries come
-   * back. Strict realms, and sessions that could otherwise be resumed, are still told GOODBYE.
+   * The connection closes as if the router had crashed, so all client libraries reconnect. Sessions
+   * of strict realms, and resumable sessions, still get GOODBYE.
    */
   HANG_UP
 }

@@ -14,7 +14,6 @@ public final class DurationHistogram {
 
   private final AtomicLongArray numbers = new AtomicLongArray(CallTimes.NUMBERS);
 
-  /** Creates an empty histogram. */
   public DurationHistogram() {}
 
   /** Counts one duration. */

@@ -5,16 +5,16 @@ import io.starling.settings.Schema;
 import java.time.Duration;
 
 /**
- * The bounds of what a realm remembers of publications, past and to come.
+ * Limits for retained events, history reads, testaments and deduplication.
  *
- * @param retained the most retained events of a realm; 0 keeps none
- * @param retainedBytes the most bytes that the retained events of a realm take
- * @param retainedTime how long an event is retained at most; zero for no limit
- * @param replay the most retained events that one SUBSCRIBE is sent, the latest ones
- * @param historyAnswer the most events of a history that one call is answered with
- * @param testaments the most testaments of a session
- * @param testamentBytes the most bytes that the testaments of a session take
- * @param publicationNames the most names of publications by which a realm recognises repetitions
+ * @param retained maximum number of retained events per realm; 0 keeps none
+ * @param retainedBytes maximum size of a realm's retained events
+ * @param retainedTime maximum lifetime of a retained event; zero for no limit
+ * @param replay maximum number of retained events sent for one SUBSCRIBE; the latest are sent
+ * @param historyAnswer maximum number of history events that one call returns
+ * @param testaments maximum number per session
+ * @param testamentBytes maximum size of a session's testaments
+ * @param publicationNames maximum number of deduplication ids per realm
  * @param bridgeIdTime how long the deduplication ids of bridges are kept; zero for no limit
  */
 public record EventLimits(
@@ -94,7 +94,6 @@ public record EventLimits(
                     + " the events that were in flight can arrive twice.")
         Duration bridgeIdTime) {
 
-  /** The defaults. */
   public static final EventLimits DEFAULT = Schema.defaults(EventLimits.class);
 
   private static final int NAMES = 1_000_000;
@@ -123,7 +122,7 @@ public record EventLimits(
         Duration.ofDays(BRIDGE_ID_DAYS));
   }
 
-  /** Sets all but the number of names. */
+  /** Also uses the default number of deduplication ids. */
   public EventLimits(
       int retained,
       long retainedBytes,
@@ -143,7 +142,6 @@ public record EventLimits(
         NAMES);
   }
 
-  /** Checks the bounds. */
   public EventLimits {
     if (retained < 0
         || retainedBytes < 0

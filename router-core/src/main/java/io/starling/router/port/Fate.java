@@ -7,27 +7,23 @@ import io.starling.wamp.uri.Uri;
 import java.util.Locale;
 import java.util.Map;
 
-/** What has become of a message, and what to do when it did not reach whom it was for. */
+/** What happened to a message, with a cause and a remedy if it was lost. */
 public enum Fate {
-  /** The router has taken it. */
+  /** The router has accepted it. */
   RECEIVED,
   /** It was handed to the connection of its receiver. */
   DELIVERED,
-  /** It went on to another node. */
+  /** It was sent to another node. */
   FORWARDED,
 
-  /** Nobody gets events of its topic. */
   NO_SUBSCRIPTION(
       "the topic has no subscribers",
       "check the topic and match policy against `starling subscription list`"),
-  /** It has the name of an earlier publication. */
   REPEATED(
       "it is a duplicate: the publisher has already used this deduplication id",
       "give each new publication a unique `x_id`"),
-  /** Its publisher has subscribed to the topic as well. */
   PUBLISHER_EXCLUDED(
       "a publisher does not receive its own events", "publish with the option `exclude_me: false`"),
-  /** The publisher has chosen who gets it. */
   NOT_LISTED(
       "the publisher's receiver lists exclude this session",
       "check the publisher's `eligible...` and `exclude...` options"),
@@ -35,24 +31,21 @@ public enum Fate {
   NOT_STORED(
       "the durable event was only delivered live, because `eligible` names sessions",
       "to store it, publish with `eligible_authid` or `eligible_authrole` instead"),
-  /** Its subscribers have it, but later ones do not get it. */
+  /** Current subscribers get it, but later ones do not. */
   NOT_RETAINED(
       "the event was only delivered live, because there was no room to retain it",
       "raise `limits.retained-events` or `limits.retained-size`, or retain at most eight events"
           + " with receiver lists for each topic"),
-  /** It tells of something that the receiver may not use. */
   HIDDEN(
       "the meta event is about a URI that this session has no permission for",
       "grant the user a permission on that URI, or add a grant for the prefix `wamp.`"),
-  /** Too much waits for the receiver. */
+  /** The receiver's outbound queue is over its soft limit. */
   SLOW_READER(
       "the client reads events more slowly than they arrive",
       "speed up its handlers, subscribe to fewer topics, or raise `limits.outbound-soft`"),
-  /** It is longer than the receiver takes. */
   TOO_LONG(
       "the message exceeds the receiver's maximum size",
       "send smaller messages, or raise the maximum size that the receiver announces"),
-  /** The receiver's serializer has no form for a value in it. */
   NOT_SERIALIZABLE(
       "the receiver's serializer cannot represent a value in the message",
       "avoid such values, or switch the receiver to MessagePack or CBOR"),
@@ -60,10 +53,10 @@ public enum Fate {
   EXPIRED(
       "the MQTT message expired while it was queued for the client",
       "speed up the client, or raise the message expiry interval"),
-  /** Too much waits for the thread that has the receiver's session. */
+  /** The mailbox of the receiver's loop is full. */
   NODE_BUSY(
       "the node is overloaded", "find the source of the load with `starling top`, or add nodes"),
-  /** Too much waits for the network to another node. */
+  /** The queue for another node is full. */
   LINK_BUSY(
       "the link to another node cannot keep up with the events",
       "check `queued_bytes` in `starling cluster status`, and check the network"),
@@ -86,41 +79,32 @@ public enum Fate {
       "the bridge that offered the procedure has disconnected",
       "run `starling bridge status` on the router where the bridge is defined"),
 
-  /** The sender lacks the right. */
   NOT_AUTHORIZED(
       "the user lacks permission",
       "find the rule with `starling grant explain`, then grant the permission on the URI"),
-  /** Nobody can tell whether the sender has the right. */
   AUTHORIZATION_FAILED(
       "the dynamic authorizer failed or did not respond",
       "check the `dynamic_authorizer` procedure"),
-  /** The URI is malformed, or the router's own. */
   INVALID_URI("the URI is malformed, or reserved for the router", "correct the URI"),
-  /** The realm forbids an option. */
   OPTION_DISALLOWED("the realm forbids an option", "omit `disclose_me`"),
-  /** A rate was exceeded. */
   RATE_LIMITED("a rate limit was exceeded", "send less, or raise the limit named in the error"),
-  /** A number was exceeded. */
   LIMIT_EXCEEDED(
       "a limit was reached",
       "release some of the limited resource, or raise the limit named in the error"),
-  /** Too large for a limit or a receiver. */
   PAYLOAD_SIZE_EXCEEDED(
       "the payload exceeds a limit or the receiver's maximum size",
       "send smaller payloads, or raise the limit"),
-  /** It cannot be read, or asks for what does not go. */
+  /** It cannot be parsed, or has an invalid option or argument. */
   INVALID_ARGUMENT("the message is not valid WAMP", "fix the client"),
   /** Its payload does not match a contract that the realm enforces. */
   CONTRACT_VIOLATION(
       "the payload violates its contract",
       "correct the sender or the contract; `starling contract violations` lists the senders"),
 
-  /** No callee has registered the procedure. */
   NO_SUCH_PROCEDURE(
       "no callee has registered the procedure",
       "check the URI against `starling registration list`, and start the service; if it is across a"
           + " bridge, check `starling bridge status`"),
-  /** Another callee has the procedure. */
   PROCEDURE_ALREADY_EXISTS(
       "another callee has registered the procedure",
       "stop the other callee, or register all callees with the same shared `invoke` policy"),
@@ -132,18 +116,16 @@ public enum Fate {
   /** The callee did not announce what the call needs. */
   FEATURE_NOT_SUPPORTED(
       "a client does not support a required feature", "use a newer client library"),
-  /** The callee's node cannot be reached, or the bridge to it has broken. */
+  /** The callee's node is unreachable, or the bridge to it has disconnected. */
   NETWORK_FAILURE(
       "a node or bridge is unreachable",
       "find it with `starling cluster status` or `starling bridge status`, then check it and its"
           + " network"),
-  /** The callee did not answer in time. */
   TIMEOUT(
       "the callee did not respond in time",
       "find out why the callee is slow, or raise the timeout"),
-  /** The call was ended before its answer. */
   CANCELED("the call was canceled before it completed", "find out why the caller or callee left"),
-  /** The router answered with an error that has no cause of its own. */
+  /** The router answered with an error that no other constant covers. */
   REFUSED(
       "the router refused the request", "read the error's description, and correct the request"),
   /** A bug. */
@@ -182,27 +164,27 @@ public enum Fate {
     this.remedy = remedy;
   }
 
-  /** Returns what an error of the router means for the message that it answers. */
+  /** Returns the fate of a message that the router answers with this error. */
   public static Fate of(Uri error) {
     return OF_ERRORS.getOrDefault(error, REFUSED);
   }
 
-  /** Returns whether the message did not reach whom it was for. */
+  /** Returns whether the message failed to reach its receiver. */
   public boolean isLoss() {
     return !text.isEmpty();
   }
 
-  /** Returns its name for programs. */
+  /** Returns the machine-readable name. */
   public String label() {
     return label;
   }
 
-  /** Returns why the message was lost, for people. */
+  /** Returns a human-readable cause of the loss. */
   public String text() {
     return text;
   }
 
-  /** Returns what to do about it, for people. */
+  /** Returns advice on how to prevent the loss. */
   public String remedy() {
     return remedy;
   }

@@ -16,20 +16,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic or pattern whose events a realm remembers (WAMP, "Event History"), and how many of them.
- * At a bound the oldest events are forgotten, unless {@code full} says otherwise.
+ * A topic or pattern whose events a realm stores (WAMP, "Event History"), with its limits. At a
+ * limit the oldest events are evicted, unless {@code full} says otherwise.
  *
- * @param match how topics are matched
- * @param uri the topic or pattern
- * @param events the most events; zero for what is usual, which is no bound on disk
- * @param bytes the most bytes that they take; an event that alone takes more is not remembered in
- *     memory; zero in the constructor for what is usual
- * @param time how long an event is remembered, zero for no limit; null for the default of a durable
+ * @param events maximum number of events; zero selects the default, which is unlimited on disk
+ * @param bytes maximum total size; an in-memory history skips an event that alone exceeds it. Zero
+ *     in the constructor selects the default
+ * @param time maximum age of an event, zero for no limit; null for the default of a durable
  *     history, which is {@link #TIME_ON_DISK} and spares the events that its readers need
- * @param durable whether the events are on disk, and outlive the node
- * @param copies the number of nodes that shall have each event on disk
- * @param copiesMissing what becomes of publications while fewer nodes can have them
- * @param full what gives way at a bound while consumers or bridges need the oldest events
+ * @param durable whether the events are on disk, and survive a restart
+ * @param copies the number of nodes that should store each event on disk
+ * @param copiesMissing what happens to publications while fewer nodes can store them
+ * @param full what happens at a limit while consumers or bridges need the oldest events
  * @param zoneReplication whether an acknowledgement waits for a replica in another zone
  */
 public record HistorySettings(
@@ -100,19 +98,19 @@ public record HistorySettings(
         ZoneReplication zoneReplication)
     implements Checked, TopicPattern {
 
-  /** What becomes of publications that too few nodes can have on disk. */
+  /** What happens to publications while too few nodes can store them. */
   public enum MissingCopies {
-    /** Those that can be reached have to do. */
+    /** They are stored on the reachable nodes. */
     ACCEPT,
-    /** Nobody gets them. */
+    /** They are refused, and not delivered. */
     REFUSE
   }
 
-  /** What gives way when a history is full of events that consumers or bridges need. */
+  /** What happens when a history is full of events that consumers or bridges need. */
   public enum Full {
-    /** The oldest events; consumers count them as missed. */
+    /** The oldest events are evicted; consumers count them as missed. */
     DROP_OLDEST,
-    /** New events: nobody gets them. */
+    /** New events are refused, and not delivered. */
     REFUSE;
 
     @Override
@@ -138,7 +136,7 @@ public record HistorySettings(
   private static final long BYTES_IN_MEMORY = 16 << 20;
   private static final long BYTES_ON_DISK = 1 << 30;
 
-  /** Sets what is usual, and checks the bounds. */
+  /** Applies the defaults, and checks the limits. */
   public HistorySettings {
     if (events == 0 && !durable) {
       events = EVENTS_IN_MEMORY;
@@ -184,7 +182,7 @@ public record HistorySettings(
         ZoneReplication.SYNC);
   }
 
-  /** Forgets the oldest events at a bound. */
+  /** Evicts the oldest events at a limit. */
   public HistorySettings(
       MatchPolicy match,
       Uri uri,
@@ -197,7 +195,7 @@ public record HistorySettings(
     this(match, uri, events, bytes, time, durable, copies, copiesMissing, Full.DROP_OLDEST);
   }
 
-  /** Remembers events in memory. */
+  /** Stores events in memory. */
   public HistorySettings(MatchPolicy match, Uri uri, int events, long bytes, Duration time) {
     this(match, uri, events, bytes, time, false, 1, MissingCopies.ACCEPT);
   }

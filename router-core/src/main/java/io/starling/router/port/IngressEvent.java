@@ -6,9 +6,9 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event that a bridge brings in from another system.
+ * An event that a bridge imports from another system.
  *
- * @param payload values, or one that nobody needs to release
+ * @param payload values, or a payload that needs no release
  * @param source the scope in which its {@code x_id} is deduplicated, such as a queue; null for none
  * @param onDuplicate runs on a loop if the event is skipped because its {@code x_id} is known
  * @param waitsIfInvalid whether the sender repeats the event if it violates its contract. The rest

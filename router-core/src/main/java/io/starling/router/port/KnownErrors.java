@@ -7,12 +7,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The errors of WAMP and of Starling. They are counted one by one, and what callees have made up
- * together, so that clients cannot make metrics.
+ * The error URIs of WAMP and Starling. Each has its own counter. All other errors share one, so
+ * that clients cannot create metrics.
  */
 public final class KnownErrors {
 
-  /** All of them. */
   public static final List<Uri> ALL =
       Stream.concat(
               uris(
@@ -127,7 +126,7 @@ public final class KnownErrors {
     return names.lines().map(name -> Uri.of(prefix + name));
   }
 
-  /** Returns the place of an error in the list, or the one behind the last for all others. */
+  /** Returns an error's index in the list, or the list's size for an unknown error. */
   static int placeOf(Uri error) {
     return PLACES.getOrDefault(error, ALL.size());
   }

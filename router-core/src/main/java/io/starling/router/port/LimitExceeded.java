@@ -3,20 +3,19 @@ package io.starling.router.port;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Something that is refused because of a limit.
+ * A refusal because of a limit.
  *
- * @param quota the limit
- * @param max its value
- * @param waitNanos when a rate would allow it, from now; 0 for other limits
+ * @param max the limit's value
+ * @param waitNanos the time until a rate limit would allow the request; 0 for other limits
  */
 public record LimitExceeded(Quota quota, long max, long waitNanos) {
 
-  /** Returns the milliseconds after which a rate would allow it. */
+  /** Returns the wait in milliseconds, rounded up. */
   public long waitMillis() {
     return TimeUnit.NANOSECONDS.toMillis(waitNanos + 999_999);
   }
 
-  /** Returns what is told to people. */
+  /** Returns the error message. */
   public String text() {
     String whose =
         switch (quota.scope()) {

@@ -7,22 +7,20 @@ import io.starling.settings.Schema;
 import java.time.Duration;
 
 /**
- * The bounds of sessions and queues.
+ * The limits of sessions and queues.
  *
- * @param uriLength the most characters of a URI
+ * @param uriLength the maximum length of a URI, in characters
  * @param outboundSoft the bytes queued for a session above which {@code slowReceiver} applies to
  *     events and calls are refused
  * @param outboundHard the bytes queued for a session above which it is closed
  * @param slowReceiver what happens to events above the soft limit
- * @param helloTimeout how long a client may take to say HELLO, and to answer a challenge
+ * @param helloTimeout how long a client may take to send HELLO, and to answer a challenge
  * @param goodbyeTimeout how long a client may take to answer the router's GOODBYE, and how long a
  *     connection without a session stays open after a GOODBYE
- * @param idleTimeout how long a client with a session may send no message; zero for no limit
+ * @param idleTimeout how long a session may send no message; zero for no limit
  * @param mailboxBytes the bytes waiting for a loop above which events for it are dropped
- * @param events the bounds of what realms remember of their publications
- * @param resume the bounds of session resumption; its {@code buffer} is at most {@code
+ * @param resume the limits of session resumption; its {@code buffer} is at most {@code
  *     outboundSoft}
- * @param quotas what sessions, users, realms and addresses may take
  */
 public record Limits(
     @Key(fallback = "1024", min = "64", max = "65535", doc = "Maximum URI length, in UTF-8 bytes.")
@@ -79,10 +77,9 @@ public record Limits(
     @Key(inline = true, doc = "Session resumption.") ResumeLimits resume,
     @Key(inline = true, doc = "Quotas for sessions, users, realms and addresses.") Quotas quotas) {
 
-  /** The defaults. */
   public static final Limits DEFAULT = Schema.defaults(Limits.class);
 
-  /** Refuses what contradicts itself. */
+  /** Refuses a hard limit below the soft limit, and caps the resume buffer. */
   public Limits {
     if (outboundHard < outboundSoft) {
       throw ConfigException.of(
@@ -98,7 +95,7 @@ public record Limits(
     }
   }
 
-  /** Limits without session resumption, with the usual quotas. */
+  /** Limits without session resumption, with the default quotas. */
   public Limits(
       int uriLength,
       long outboundSoft,
@@ -124,11 +121,10 @@ public record Limits(
   }
 
   /**
-   * Returns the same limits with others of what is queued for a session.
+   * Returns a copy with other limits for a session's outbound queue.
    *
-   * @param soft bytes above which it is slow
-   * @param hard bytes above which it is cut off
-   * @param slow what is done with a slow one
+   * @param soft bytes above which the session is a slow receiver
+   * @param hard bytes above which it is closed
    */
   public Limits withOutbound(long soft, long hard, SlowReceiverPolicy slow) {
     return new Limits(
@@ -145,12 +141,11 @@ public record Limits(
         quotas);
   }
 
-  /** Returns the same limits with others of session resumption. */
   public Limits with(ResumeLimits other) {
     return with(other, quotas);
   }
 
-  /** Returns the same limits with these quotas over those that there are. */
+  /** Returns a copy in which the given quotas override the current ones. */
   public Limits with(Quotas others) {
     return with(resume, others.over(quotas));
   }

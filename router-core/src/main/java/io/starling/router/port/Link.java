@@ -7,30 +7,28 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The router's end of one transport connection: the port through which the core speaks to a client.
- * A transport implements it.
+ * The core's end of one client connection. A transport implements it.
  *
- * <p>Threads: called only on the home loop of the connection, and must never call back into the
- * router from inside.
+ * <p>Threads: called only on the connection's home loop, and must never call back into the router
+ * during such a call.
  */
 public interface Link {
 
   /**
-   * Encodes a message and queues it behind what is queued already. Nothing is written to the
-   * network before the present batch ends; the link sees to its own flush. The message's payload is
-   * only borrowed.
+   * Encodes a message and appends it to the outbound queue. Nothing is written to the network
+   * before the current batch ends; the link flushes itself. The message's payload is only borrowed.
    *
-   * @param frames frames of this very message made for other links, to be shared and added to; null
-   *     when the message has this one receiver
+   * @param frames a cache of this message's encoded frames, which the link reads and adds to; null
+   *     if the message has only this receiver
    */
   SendResult send(Message message, @Nullable SharedFrames frames);
 
-  /** Returns the format of its messages, or null when no session on it can be resumed. */
+  /** Returns the serializer format, or null if sessions on this link cannot be resumed. */
   default @Nullable SerializerFormat format() {
     return null;
   }
 
-  /** Returns the longest message that the client takes, in bytes. */
+  /** Returns the largest message that the client accepts, in bytes. */
   default int messageSizeMax() {
     return Integer.MAX_VALUE;
   }
@@ -120,7 +118,7 @@ public interface Link {
     return false;
   }
 
-  /** Returns whether there is a client now: while there is none, what can wait is not sent. */
+  /** Returns whether a client is connected. Otherwise, messages that can wait are not sent. */
   default boolean isAttached() {
     return true;
   }
@@ -130,10 +128,10 @@ public interface Link {
     return null;
   }
 
-  /** Returns the number of bytes queued and not yet taken by the network. */
+  /** Returns the number of queued bytes that are not yet written to the network. */
   long queuedBytes();
 
-  /** Returns whether more bytes than these are queued; cheaper than to ask how many. */
+  /** Returns whether more than this many bytes are queued; cheaper than counting them. */
   default boolean isAbove(long queued) {
     return queuedBytes() > queued;
   }
@@ -141,9 +139,8 @@ public interface Link {
   /** Stops reading from the client; what was read already is still delivered to the router. */
   void pauseReading();
 
-  /** Reads again. */
   void resumeReading();
 
-  /** Closes the connection when all that is queued has been written, or cannot be. Idempotent. */
+  /** Closes the connection once the queue is written, or cannot be written. Idempotent. */
   void close(CloseCause cause);
 }

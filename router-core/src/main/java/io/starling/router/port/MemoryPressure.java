@@ -3,9 +3,9 @@ package io.starling.router.port;
 import io.starling.wamp.uri.Uri;
 
 /**
- * How short of memory the node is. Each stage does what those before it do, too.
+ * How short of memory the node is. Each stage includes the measures of the earlier ones.
  *
- * @param spared the realm of administrators: they come in, and are not closed
+ * @param spared the administrators' realm, whose sessions are neither refused nor closed
  * @param negligibleBytes a realm whose sessions hold less has not caused the shortage, so its small
  *     sessions are not closed
  */
@@ -16,15 +16,14 @@ public record MemoryPressure(Stage stage, Uri spared, long negligibleBytes) {
     this(stage, spared, 0);
   }
 
-  /** What the node does. */
+  /** The stages of load shedding. */
   public enum Stage {
-    /** Nothing: there is enough memory. */
+    /** There is enough memory. */
     NONE(0),
-    /** Refuses new sessions. */
     REFUSE_SESSIONS(1),
-    /** Reads less often from those who publish. */
+    /** Throttles reading from publishers. */
     SLOW_PUBLISHERS(2),
-    /** Closes the sessions that take most. */
+    /** Closes the sessions that use the most memory. */
     CLOSE_HEAVIEST(3);
 
     private final int level;
@@ -47,12 +46,10 @@ public record MemoryPressure(Stage stage, Uri spared, long negligibleBytes) {
     return stage != Stage.NONE && !realm.equals(spared);
   }
 
-  /** Returns whether those who publish have to wait. */
   public boolean slowsPublishers() {
     return stage.compareTo(Stage.SLOW_PUBLISHERS) >= 0;
   }
 
-  /** Returns whether sessions are closed. */
   public boolean closesHeaviest() {
     return stage == Stage.CLOSE_HEAVIEST;
   }

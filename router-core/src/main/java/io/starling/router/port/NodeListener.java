@@ -4,7 +4,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Is told by the cluster what becomes of another node.
+ * Receives the cluster's reports about the state of another node.
  *
  * <pre>
  *   linked --> draining --> lost, left
@@ -12,22 +12,21 @@ import java.util.function.Consumer;
  *     +------> lost --> linked again, or dead
  * </pre>
  *
- * <p>Threads: called on any thread; never blocks. What is to be called then is called once, on the
- * thread of a loop.
+ * <p>Threads: called on any thread; never blocks. Each callback runs once, on a loop's thread.
  */
 public interface NodeListener {
 
   /**
-   * Takes over the retained events that a linked node has and this one has missed, and sees to it
-   * that the sessions of this node have a guardian; to be called again now and then, since a
-   * message to the node may be lost.
+   * Fetches the retained events that this node has missed from a linked node, and ensures that this
+   * node's sessions have a guardian. Call it again periodically, because a message to the node can
+   * be lost.
    *
-   * @param then is told whether the node has answered
+   * @param then takes whether the node has answered
    */
   void linked(RemoteNode node, Consumer<Boolean> then);
 
   /**
-   * Waits for the callees of a node that takes no new calls any more.
+   * Waits for the callees of a node that no longer takes new calls.
    *
    * @param then is called when they have answered all calls of this node
    */
@@ -41,22 +40,22 @@ public interface NodeListener {
   void flush(RemoteNode node, Runnable then);
 
   /**
-   * Takes out all that a node had which cannot be reached any more: open calls to it get an error,
-   * and callees that work for its callers are interrupted. Its last events can still arrive.
+   * Removes the routes of an unreachable node. Open calls to it fail, and callees that work for its
+   * callers are interrupted. Its last events can still arrive.
    */
   void lost(RemoteNode node);
 
   /**
-   * Publishes the testaments of the sessions of a dead process and tells that they have left, if
-   * this node was told of them.
+   * Publishes the testaments and leave events of a dead process's sessions, if this node is their
+   * guardian.
    *
-   * @param process as {@link RemoteNode#process()} tells it
+   * @param process see {@link RemoteNode#process()}
    */
   void dead(UUID process);
 
   /** Informs the subscribers that a node has stopped, and may not have sent its last events. */
   void missedEvents();
 
-  /** Forgets the sessions of a process that stops, and has ended them itself. */
+  /** Discards the sessions of a stopping process, which has ended them itself. */
   void left(UUID process);
 }

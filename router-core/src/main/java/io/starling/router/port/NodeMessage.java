@@ -9,7 +9,7 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What routers of a cluster say to each other about calls and events.
+ * The messages about calls and events between the nodes of a cluster.
  *
  * <pre>
  *   caller's node                                 callee's node
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The number of a call is chosen by the caller's node and elsewhere only selects a queue; see
- * {@link LinkOrder}. A payload is borrowed from who hands the message over.
+ * {@link LinkOrder}. A payload is borrowed from the code that passes the message.
  */
 public sealed interface NodeMessage {
 
@@ -32,12 +32,12 @@ public sealed interface NodeMessage {
   }
 
   /**
-   * An event for the subscribers that the receiving node has now; it never goes on to another node.
+   * An event for the receiving node's current subscribers. It is never forwarded to a third node.
    *
    * @param id the publication id
-   * @param receivers the black and white lists, applied where the subscribers are
-   * @param retained how it is to be kept for later subscribers, or null
-   * @param awaited how its slow subscribers are waited for, or null
+   * @param receivers the receiver lists, applied on the subscribers' node
+   * @param retained how it is retained for later subscribers, or null
+   * @param awaited how the sender waits for slow subscribers, or null
    * @param isDurableExclusion whether it excludes sessions, and its durable histories store it
    */
   record Published(
@@ -75,12 +75,12 @@ public sealed interface NodeMessage {
   /**
    * A call for a callee of the receiving node.
    *
-   * @param registration the id that the callee was told
+   * @param registration the id in the callee's REGISTERED
    * @param session the callee
-   * @param procedure the procedure, null when the registration says it
-   * @param receiveProgress whether progressive results are welcome
+   * @param procedure null for an exact registration, which implies it
+   * @param receiveProgress whether the callee may send progressive results
    * @param more whether more chunks follow
-   * @param timeoutMillis the time limit that the callee shall keep, 0 for none
+   * @param timeoutMillis the timeout that the callee must enforce, 0 for none
    */
   record Offered(
       long call,
@@ -107,12 +107,12 @@ public sealed interface NodeMessage {
    * The caller has its answer, or wants the callee interrupted.
    *
    * @param session the callee
-   * @param interrupt how the callee is to be told, null for not at all; after {@link
-   *     CancelMode#KILL} its answer is still awaited
+   * @param interrupt the mode of the INTERRUPT, or null to send none; after {@link CancelMode#KILL}
+   *     the callee's answer is still awaited
    */
   record Released(long call, long session, @Nullable CancelMode interrupt) implements NodeMessage {}
 
-  /** The callee was invoked with the first chunk, so that the next ones may come. */
+  /** The callee was invoked with the first chunk, so the next ones may follow. */
   record Accepted(long call) implements NodeMessage {}
 
   /** The callee was not invoked. */
@@ -121,14 +121,14 @@ public sealed interface NodeMessage {
   /** A result of the callee. */
   record Yielded(long call, YieldOptions options, Payload payload) implements NodeMessage {}
 
-  /** An error of the callee, or of its node in the callee's place. */
+  /** An error from the callee, or from its node on its behalf. */
   record Failed(long call, ErrorDetails details, Uri error, Payload payload)
       implements NodeMessage {}
 
   /**
-   * A question for the receiving node's part of an answer of the meta API.
+   * A request for the receiving node's part of a meta API response.
    *
-   * @param question a number that the answer repeats
+   * @param question a number that the reply repeats
    * @param payload the arguments of the call
    */
   record Asked(long question, Uri realm, Uri procedure, Payload payload) implements NodeMessage {}
@@ -141,10 +141,10 @@ public sealed interface NodeMessage {
   record Replied(long question, @Nullable Uri error, Payload payload) implements NodeMessage {}
 
   /**
-   * Something of a client that has come back to another node than that of its session.
+   * Traffic of a session whose client has resumed it through another node.
    *
    * @param relay a number that the client's node has chosen
-   * @param toClient whether the session's node says it
+   * @param toClient whether the session's node is the sender
    */
   record Relayed(long relay, boolean toClient, RelayStep step, Payload payload)
       implements NodeMessage {}

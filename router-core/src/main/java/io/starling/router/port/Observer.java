@@ -4,7 +4,7 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks on while messages pass: the port of traces. A call passes as
+ * Observes routed messages, for message tracing. A call appears as
  *
  * <pre>
  *   CALL        caller -&gt; router   RECEIVED
@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  *   RESULT      callee -&gt; caller   DELIVERED
  * </pre>
  *
- * <p>and a publication as PUBLISH, and an EVENT for each subscriber. On another node, the first
- * node stands for whom it speaks for.
+ * <p>and a publication as PUBLISH, and an EVENT for each subscriber. On another node, the sending
+ * node stands in for its client.
  *
- * <p>Threads: called on any loop, whose messages wait meanwhile.
+ * <p>Threads: called on any loop, which is blocked during the call.
  */
 @FunctionalInterface
 public interface Observer {
 
   /**
-   * Called for each message that a loop handles, whatever becomes of it.
+   * Called for each message that a loop handles, whatever its fate.
    *
-   * @param now the time of the loops, in nanoseconds
+   * @param now the loops' clock, in nanoseconds
    */
   void saw(Passage passage, long now);
 

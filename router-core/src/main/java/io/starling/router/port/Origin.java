@@ -14,10 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param realms the realms that this listener admits; empty for all
  * @param secure whether the transport is encrypted
  * @param certificate the subject of the client's verified TLS certificate, or null
- * @param headers chosen HTTP headers, may be empty
- * @param bindings what ties logins to the connection
- * @param stranger the web page whose script connects ({@code https://example.com}), when it is of
- *     somebody else and nobody has chosen to admit it; otherwise null
+ * @param headers selected HTTP headers, may be empty
+ * @param stranger the origin of the connecting web page ({@code https://example.com}) if it is
+ *     foreign and not explicitly trusted; otherwise null
  * @param cookies the login cookies of the HTTP request
  * @param isHiddenByProxy whether forwarding headers suggest that the address is only a proxy's
  */
@@ -37,7 +36,7 @@ public record Origin(
   /** The entry of {@code headers} that has the {@link #path()}, named as in HTTP/2. */
   public static final String PATH = ":path";
 
-  /** Where a client came from that is no web page of a stranger. */
+  /** The origin of a client that is not an untrusted web page. */
   public Origin(
       String listener,
       String transport,
@@ -61,7 +60,7 @@ public record Origin(
         false);
   }
 
-  /** Where a connection came from that logins cannot be bound to. */
+  /** The origin of a connection without channel bindings. */
   public Origin(
       String listener,
       String transport,
@@ -83,7 +82,7 @@ public record Origin(
     return realms.isEmpty() || realms.contains(realm.text());
   }
 
-  /** Returns the same for a client that may join any realm. */
+  /** Returns a copy that admits all realms. */
   public Origin inAllRealms() {
     return new Origin(
         listener,

@@ -11,17 +11,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes what clients of this node publish to another system as well, such as Kafka: the port of
- * bridges. It gets each publication once, on the node of its publisher, before the subscribers get
- * it. What a bridge has brought in itself, with {@link
+ * Exports this node's publications to another system, such as Kafka. It gets each publication once,
+ * on the publisher's node, before the subscribers do. Events that a bridge has imported with {@link
  * io.starling.router.InternalClient#publish(Uri, int, java.util.List, java.time.Duration,
- * Consumer)}, comes only to an outlet that {@link #wantsRelayed} it.
+ * Consumer)} reach an outlet only if it {@link #wantsRelayed} them.
  *
  * <p>Threads: called from any loop; must not block.
  */
 public interface Outlet {
 
-  /** Takes nothing. */
+  /** Exports nothing. */
   Outlet NONE =
       new Outlet() {
         @Override
@@ -35,24 +34,23 @@ public interface Outlet {
         }
       };
 
-  /** What has become of an event. */
+  /** How the outlet has handled an event. */
   enum Taken {
-    /** The publisher may be answered. */
+    /** The publication can be acknowledged immediately. */
     AT_ONCE,
     /** Like {@link #LATER}, but so briefly that the publisher's later answers wait as well. */
     SOON,
     /** The publisher is answered when the other system has confirmed it. */
     LATER,
-    /** There is no room for it: the publication is refused, and nobody gets it. */
+    /** There is no room: the publication is refused, and not delivered. */
     REFUSED
   }
 
   /**
    * Why the other system has not confirmed an event.
    *
-   * @param error tells programs
-   * @param reason tells people
-   * @param kwargs tell apart the {@linkplain RefusalKind kinds} that share an error
+   * @param reason a human-readable message
+   * @param kwargs distinguish the {@linkplain RefusalKind kinds} that share an error
    */
   record Failure(Uri error, String reason, Map<String, Object> kwargs) {
 
@@ -106,12 +104,12 @@ public interface Outlet {
   }
 
   /**
-   * A publication that was accepted.
+   * An accepted publication.
    *
-   * @param id of the publication
-   * @param session of the publisher
+   * @param id the publication id
+   * @param session the publisher
    * @param payload borrowed: it may be released when the call has returned
-   * @param told what subscribers are told of it
+   * @param told the details that subscribers get
    * @param isAcknowledged whether the publisher or the source system waits for an answer
    * @param isRetained whether it changes its topic's retained event
    * @param incarnation of the realm in which it was published. The node may already know of a later
@@ -168,14 +166,14 @@ public interface Outlet {
     return false;
   }
 
-  /** Returns whether events of a topic are to be taken. It is asked for each publication. */
+  /** Returns whether a topic's events are exported. Called for each publication. */
   boolean wants(Uri realm, Uri topic);
 
   /**
-   * Takes an event that is wanted.
+   * Takes an event of a wanted topic.
    *
-   * @param then is called once after {@link Taken#SOON} or {@link Taken#LATER}, from any thread:
-   *     with null, or with why the other system does not have the event
+   * @param then called once after {@link Taken#SOON} or {@link Taken#LATER}, from any thread, with
+   *     the failure, or null on success
    */
   Taken take(Outgoing event, Consumer<@Nullable Failure> then);
 }

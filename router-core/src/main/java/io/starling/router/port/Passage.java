@@ -12,23 +12,23 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message between two parties, and what has become of it.
+ * A message between two parties, and its fate.
  *
- * @param uri the topic or procedure; null when the message names none
+ * @param uri the topic or procedure; null if the message names none
  * @param message its payload is borrowed
- * @param to who has got it, or did not
- * @param detail tells people more than the fate does; may be empty
+ * @param to the intended receiver
+ * @param detail a human-readable addition to the fate; may be empty
  */
 public record Passage(
     Uri realm, @Nullable Uri uri, Message message, Party from, Party to, Fate fate, String detail) {
 
   /**
-   * Who sends or receives: a session, another node, or the router itself.
+   * A sender or receiver: a session, another node, or the router itself.
    *
    * @param node the name of another node; empty for this one
-   * @param session 0 when it is no session, or not known
-   * @param authid empty when it is not known
-   * @param address of the client; null when it has none, or is elsewhere
+   * @param session 0 if unknown, or not a session
+   * @param authid empty if unknown
+   * @param address of the client; null if it has none, or is on another node
    * @param clientId of an MQTT client; null for others
    */
   public record Party(
@@ -46,7 +46,7 @@ public record Passage(
     /** The router itself. */
     public static final Party ROUTER = new Party("", 0, "starling", null);
 
-    /** Whoever has published what came from another node. */
+    /** The publisher of an event from another node. */
     public static final Party UNKNOWN = new Party("", 0, "", null);
 
     /** Returns another node. */
@@ -67,17 +67,17 @@ public record Passage(
     }
   }
 
-  /** A message whose fate says all. */
+  /** Creates a passage without a detail. */
   public Passage(Uri realm, @Nullable Uri uri, Message message, Party from, Party to, Fate fate) {
     this(realm, uri, message, from, to, fate, "");
   }
 
-  /** An error of the router, in place of what somebody was to get. */
+  /** A router error that replaces the expected message. */
   public Passage(Uri realm, @Nullable Uri uri, Error error, Party from, Party to) {
     this(realm, uri, error, from, to, Fate.of(error.error()), textOf(error));
   }
 
-  /** Returns a request that is answered with an error of the router. */
+  /** Returns the passage of a request that the router refuses. */
   public static Passage refused(Uri realm, Message request, Party from, Error refusal) {
     return new Passage(
         realm,
@@ -108,7 +108,7 @@ public record Passage(
     };
   }
 
-  /** Returns what an error of the router tells people. */
+  /** Returns the message of a router error. */
   private static String textOf(Error error) {
     return error.payload() instanceof ValuePayload values && !values.args().isEmpty()
         ? String.valueOf(values.args().getFirst())

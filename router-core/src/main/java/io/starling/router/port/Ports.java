@@ -3,18 +3,13 @@ package io.starling.router.port;
 import io.starling.router.policy.CallPolicies;
 
 /**
- * All that a router asks of the modules around it.
+ * The interfaces that a router needs from other modules.
  *
- * @param realms which realms there are
- * @param authenticator decides who clients are
- * @param authorizer decides what sessions may do
- * @param services procedures that others than the core and clients answer
+ * @param services procedures that modules outside the core implement
  * @param nodes the other nodes of the cluster
- * @param outlet takes publications to other systems
- * @param descriptions what is written of procedures
- * @param values the memory for what is read of calls that modules around the router answer
- * @param tracer records traces
- * @param policies the call policies
+ * @param outlet exports publications to other systems
+ * @param descriptions administrators' descriptions of procedures and topics
+ * @param values the memory for the parsed arguments of service calls
  */
 public record Ports(
     RealmDirectory realms,
@@ -74,7 +69,7 @@ public record Ports(
         Tracer.NONE);
   }
 
-  /** The ports of a node that bounds the memory for values as is usual. */
+  /** The ports of a node with the default memory limits for values. */
   public Ports(
       RealmDirectory realms,
       Authenticator authenticator,
@@ -94,7 +89,7 @@ public record Ports(
         new ValueMemory(ValueLimits.DEFAULT));
   }
 
-  /** The ports of a node where nothing is written of procedures. */
+  /** The ports of a node without stored descriptions. */
   public Ports(
       RealmDirectory realms,
       Authenticator authenticator,
@@ -115,7 +110,7 @@ public record Ports(
     this(realms, authenticator, authorizer, services, nodes, Outlet.NONE);
   }
 
-  /** The ports of a node that is alone. */
+  /** The ports of a node without a cluster. */
   public Ports(
       RealmDirectory realms,
       Authenticator authenticator,
@@ -124,7 +119,7 @@ public record Ports(
     this(realms, authenticator, authorizer, services, RemoteRoutes.NONE);
   }
 
-  /** Realms that are open to anonymous clients, who may do everything. */
+  /** Returns ports that admit anonymous clients and allow everything. */
   public static Ports open(RealmDirectory realms) {
     return new Ports(realms, new AnonymousAuthenticator(), Authorizer.ALLOW_ALL, Services.NONE);
   }

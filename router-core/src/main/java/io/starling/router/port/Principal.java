@@ -10,17 +10,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a session is, as an {@link Authenticator} found out.
+ * A session's identity, as established by an {@link Authenticator}.
  *
- * @param authid the identity
- * @param authrole the role told to peers; one of {@code rights.roles()} or a name for all of them
+ * @param authrole the role that peers see; one of {@code rights.roles()} or a name for all of them
  * @param authmethod how the identity was proven
- * @param authprovider who vouches for it
- * @param authextra what WELCOME shall tell, may be empty
- * @param rights what decisions on rights depend upon; the same object for sessions whose rights are
- *     the same, so that decisions are cached once for all of them
- * @param credential the name of what the client has proven its identity with, if that can end
- *     before the session does, such as a ticket; otherwise null. Peers are not told
+ * @param authprovider the provider that verified it
+ * @param authextra sent in WELCOME, may be empty
+ * @param rights the input to authorization; sessions with the same permissions share one object, so
+ *     that decisions are cached once for all of them
+ * @param credential the id of the login's credential, if that can end before the session does, such
+ *     as a ticket; otherwise null. Peers do not see it
  * @param createdMillis when the user was created, in milliseconds since 1970; 0 if unknown. Stored
  *     events addressed to the authid before then were meant for an earlier user of that name
  * @param publicExtra the part of {@code authextra} that is in the session's details
@@ -136,7 +135,7 @@ public record Principal(
     this(authid, authrole, authmethod, authprovider, authextra, rights, credential, 0);
   }
 
-  /** Somebody whose credentials have no name. */
+  /** Creates an identity without a credential id. */
   public Principal(
       String authid,
       String authrole,
@@ -211,7 +210,7 @@ public record Principal(
         bindingGroups);
   }
 
-  /** Returns this identity with a name for its credential. */
+  /** Returns this identity with a credential id. */
   public Principal withCredential(String name) {
     return new Principal(
         authid,
@@ -227,13 +226,13 @@ public record Principal(
         bindingGroups);
   }
 
-  /** The subject of authorisation. Two are equal only if they are the same object. */
+  /** The subject of authorization. Instances are compared by identity. */
   public static final class Rights {
 
     /** The rights of all anonymous sessions. */
     public static final Rights ANONYMOUS = new Rights("anonymous", Set.of("anonymous"));
 
-    /** The rights of the router itself, which needs none: nothing is asked about them. */
+    /** The router itself, whose requests are never checked. */
     public static final Rights ROUTER = new Rights("starling", Set.of());
 
     /** The local side of a bridge: allowed everything that is not denied to {@code all}. */
@@ -252,10 +251,9 @@ public record Principal(
     private final @Nullable String clientId;
 
     /**
-     * Makes rights.
+     * Creates rights.
      *
      * @param subject the authid, or a name for all anonymous sessions
-     * @param roles the roles of the session
      */
     public Rights(String subject, Set<String> roles) {
       this(subject, roles, false);
@@ -297,15 +295,12 @@ public record Principal(
       return clientId;
     }
 
-    /**
-     * Returns the rights of somebody whom nobody here knows, and whose roles somebody else has
-     * told.
-     */
+    /** Returns the rights of an external user, whose roles another system has asserted. */
     public static Rights vouched(String subject, Set<String> roles) {
       return new Rights(subject, roles, true);
     }
 
-    /** Returns whether the roles are all that counts, whoever the subject is. */
+    /** Returns whether only the roles apply, regardless of the subject's name. */
     public boolean isVouched() {
       return isVouched;
     }
@@ -315,7 +310,6 @@ public record Principal(
       return subject;
     }
 
-    /** Returns the roles of the session. */
     public Set<String> roles() {
       return roles;
     }

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What is bounded of what clients may take, and over whom it is counted: a session, all sessions of
- * a user (an authid in a realm), of a realm or of a client address, each on one node. Zero stands
- * for no limit. A new constant is a new key of the node's limits and of realm documents.
+ * A limit on what clients use, and its scope: a session, or all sessions of a user (an authid in a
+ * realm), a realm or a client address, each on one node. Zero means no limit. Each constant is a
+ * key of the node's limits and of realm documents.
  */
 public enum Quota {
   @Key(
@@ -197,30 +197,29 @@ public enum Quota {
               + " One session can use at most half of the memory that other sessions leave free.")
   ROUTING_SIZE(Unit.MEMORY, Scope.NODE);
 
-  /** What a limit is a number of. */
+  /** What a limit measures. */
   public enum Unit {
-    /** Messages in a second. */
+    /** Messages per second. */
     MESSAGES,
-    /** Bytes in a second. */
+    /** Bytes per second. */
     BYTES,
-    /** Things that are there at a time. */
+    /** Items that exist at the same time. */
     NUMBER,
     /** Bytes of one message. */
     SIZE,
     /** Bytes of memory. */
     MEMORY;
 
-    /** Returns whether it is counted in a second. */
     public boolean isRate() {
       return this == MESSAGES || this == BYTES;
     }
   }
 
-  /** Over whom something is counted. */
+  /** The sessions that share a limit. */
   public enum Scope {
     /** One session. */
     SESSION,
-    /** The sessions of one client address, in whatever realm. */
+    /** The sessions of one client address, across all realms. */
     ADDRESS,
     /** The sessions of one authid in a realm. */
     USER,
@@ -241,27 +240,25 @@ public enum Quota {
     this.scope = scope;
   }
 
-  /** Returns what it is a number of. */
   public Unit unit() {
     return unit;
   }
 
-  /** Over whom it is counted. */
   public Scope scope() {
     return scope;
   }
 
-  /** Returns whether a realm can say it: not what is counted over several realms. */
+  /** Returns whether a realm can set this limit. It cannot if the scope spans realms. */
   public boolean isOfRealms() {
     return scope != Scope.ADDRESS && scope != Scope.NODE;
   }
 
-  /** Returns the least limit that may be written. */
+  /** Returns the lowest configurable value. */
   public long min() {
     return spec().min();
   }
 
-  /** Returns the greatest limit. */
+  /** Returns the highest configurable value. */
   public long max() {
     return spec().max();
   }
@@ -272,8 +269,8 @@ public enum Quota {
   }
 
   /**
-   * Returns its name in realm documents, errors and metrics; with dashes the key of the node's
-   * limit.
+   * Returns its name in realm documents, errors and metrics. The node's configuration key has
+   * dashes instead of underscores.
    */
   public String key() {
     return key;

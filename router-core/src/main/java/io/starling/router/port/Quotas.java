@@ -10,15 +10,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said of limits: by a node for all its realms, or by a realm, which may leave anything to
- * its prototype and to the node.
+ * The limits that a node sets for all its realms, or that one realm sets. A realm inherits unset
+ * values from its prototype and the node.
  *
- * @param limits the limits that are said; zero says that there is none
- * @param rateBurst how long a rate may be saved up: so much of it may come at once; null when it is
- *     not said
- * @param floodFactor a session of which this many times as much is refused as the narrowest rate
- *     allows is ended, zero for never; null when it is not said
- * @param overRate what happens to messages above a rate; null when it is not said
+ * @param limits the limits that are set; zero means no limit
+ * @param rateBurst the burst size of rate limits, as a duration; null if unset
+ * @param floodFactor a session is closed when its refused traffic reaches this multiple of its
+ *     lowest rate limit; zero for never, null if unset
+ * @param overRate what happens to messages above a rate limit; null if unset
  */
 public record Quotas(
     @Key(inline = true, doc = "The limits.") Map<Quota, Long> limits,
@@ -51,23 +50,22 @@ public record Quotas(
   public enum OverRate {
     /** They are refused with an error. */
     ERROR,
-    /** They are handled, and their sender is not read from until the rate allows more. */
+    /** They are handled, and reading from their sender pauses until the rate allows more. */
     DELAY
   }
 
-  /** Nothing is said. */
+  /** Sets nothing. */
   public static final Quotas NONE = new Quotas(Map.of(), null, null, null);
 
-  /** What holds when nothing is said. */
+  /** The default values. */
   public static final Quotas DEFAULT = Schema.defaults(Quotas.class);
 
-  /** How long rates are saved up when nothing is said. */
+  /** The default burst size. */
   public static final Duration RATE_BURST = Objects.requireNonNull(DEFAULT.rateBurst);
 
-  /** The factor when nothing is said. */
+  /** The default flood factor. */
   public static final int FLOOD_FACTOR = Objects.requireNonNull(DEFAULT.floodFactor);
 
-  /** Checks the limits. */
   public Quotas {
     Map<Quota, Long> copy = new EnumMap<>(Quota.class);
     copy.putAll(limits);
@@ -80,12 +78,12 @@ public record Quotas(
     limits = Collections.unmodifiableMap(copy);
   }
 
-  /** Limits of which only these are said. */
+  /** Returns quotas that set only these limits. */
   public static Quotas of(Map<Quota, Long> limits) {
     return new Quotas(limits, null, null, null);
   }
 
-  /** Returns these quotas, and what they do not say as others say it. */
+  /** Returns these quotas, with unset values taken from {@code others}. */
   public Quotas over(Quotas others) {
     if (equals(NONE)) {
       return others;
@@ -109,17 +107,16 @@ public record Quotas(
     return of(all);
   }
 
-  /** Returns these quotas with another answer to messages above a rate. */
   public Quotas with(OverRate other) {
     return new Quotas(limits, rateBurst, floodFactor, other);
   }
 
-  /** Returns how long rates are saved up. */
+  /** Returns the burst size, or its default. */
   public Duration burst() {
     return rateBurst == null ? RATE_BURST : rateBurst;
   }
 
-  /** Of how many times as much a session is ended; zero for never. */
+  /** Returns the flood factor, or its default; zero for never. */
   public int flood() {
     return floodFactor == null ? FLOOD_FACTOR : floodFactor;
   }

@@ -7,13 +7,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The realms of this router: the port through which the core learns of them.
+ * Looks up the realms of this router.
  *
  * <p>Threads: called from any loop; must not block.
  */
 public interface RealmDirectory {
 
-  /** Returns the settings of a realm, or null when there is none of this name. */
+  /** Returns a realm's settings, or null if it does not exist. */
   @Nullable RealmSettings find(Uri realm);
 
   /** Returns a directory of fixed realms. */

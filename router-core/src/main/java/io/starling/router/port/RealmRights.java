@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What sessions may do in one realm, now and later.
+ * The permissions of one realm, which can change over time.
  *
- * <p>Decisions are remembered per loop and {@link Principal.Rights} as long as {@link #version()}
- * stays the same, which is read once for each message. An exception is a denial, told as {@code
- * wamp.error.authorization_failed} and not remembered.
+ * <p>Decisions are cached per loop and {@link Principal.Rights} until {@link #version()} changes,
+ * which is read once for each message. An exception refuses the request with {@code
+ * wamp.error.authorization_failed}, and is not cached.
  *
  * <p>Threads: called from any loop; must not block.
  */
 public interface RealmRights {
 
-  /** Allows everything to everybody. */
+  /** Allows every request. */
   RealmRights ALL =
       new RealmRights() {
         @Override
@@ -37,25 +37,25 @@ public interface RealmRights {
       };
 
   /**
-   * Returns a number that is another when a decision in this realm may have changed: a decision is
+   * Returns a number that changes whenever a decision in this realm may have changed. A decision is
    * at least as new as the version that was read before it.
    */
   long version();
 
-  /** Returns whether there is nothing to decide at present, because everything is allowed. */
+  /** Returns whether every request is currently allowed. */
   boolean allowEverything();
 
   /**
-   * Returns whether something is allowed.
+   * Returns whether a request is allowed.
    *
    * @param uri a well-formed URI or pattern
-   * @param match {@link MatchPolicy#EXACT} for CALL and PUBLISH; for the others, other than exact
-   *     asks for the whole set of URIs that the pattern matches
+   * @param match {@link MatchPolicy#EXACT} for CALL and PUBLISH; any other policy asks about all
+   *     URIs that the pattern matches
    */
   boolean allow(Principal.Rights rights, Action action, Uri uri, MatchPolicy match);
 
   /**
-   * Returns whether some URI of a pattern is allowed: then whoever has the rights may know of it.
+   * Returns whether any URI of a pattern is allowed, so that the session may see the pattern.
    *
    * @param match as for {@link #allow}
    */
@@ -64,9 +64,9 @@ public interface RealmRights {
   }
 
   /**
-   * Returns whether something that is allowed was granted by name, or by its namespace, and not
-   * with all URIs. What the router tells of a realm is told as a whole then, and otherwise as far
-   * as the receiver may use it. By default, a realm with security grants nothing by name.
+   * Returns whether an allowed request has a grant that names its URI or namespace, not just one on
+   * all URIs. The meta API then shows the whole realm, and otherwise only what the receiver may
+   * use. By default, a realm with security grants nothing by name.
    */
   default boolean allowByName(Principal.Rights rights, Action action, Uri uri) {
     return allowEverything();
@@ -100,8 +100,8 @@ public interface RealmRights {
   }
 
   /**
-   * Who is asked about what is neither allowed nor denied, or null when that is refused. When it
-   * changes, {@link io.starling.router.Router#rightsChanged} is called.
+   * Returns the authorizer for requests that are neither allowed nor denied, or null to refuse
+   * them. When it changes, {@link io.starling.router.Router#rightsChanged} is called.
    */
   default @Nullable DynamicAuthorizer dynamic() {
     return null;
@@ -131,8 +131,8 @@ public interface RealmRights {
   }
 
   /**
-   * Returns whether what is not allowed is denied, so that nobody outside may allow it. Asked only
-   * where there is somebody.
+   * Returns whether a request that is not allowed is explicitly denied, so that no dynamic
+   * authorizer can allow it. Called only if there is such an authorizer.
    */
   default boolean deny(Principal.Rights rights, Action action, Uri uri, MatchPolicy match) {
     return false;

@@ -10,9 +10,7 @@ import java.util.Set;
 /**
  * The settings of a realm that routing needs.
  *
- * @param uri the realm
- * @param routing how it routes
- * @param quotas what the realm and its prototype say of limits; the router's are for the rest
+ * @param quotas the limits that the realm and its prototype set; the router's apply to the rest
  */
 public record RealmSettings(Uri uri, RoutingSettings routing, Quotas quotas) {
 
@@ -26,7 +24,7 @@ public record RealmSettings(Uri uri, RoutingSettings routing, Quotas quotas) {
     NEVER
   }
 
-  /** Settings one by one, that say nothing of limits. */
+  /** Creates settings from individual values, without quotas. */
   public RealmSettings(
       Uri uri,
       boolean strictRequestIds,
@@ -50,7 +48,7 @@ public record RealmSettings(Uri uri, RoutingSettings routing, Quotas quotas) {
         Quotas.NONE);
   }
 
-  /** Settings one by one. */
+  /** Creates settings from individual values. */
   public RealmSettings(
       Uri uri,
       boolean strictRequestIds,
@@ -81,7 +79,7 @@ public record RealmSettings(Uri uri, RoutingSettings routing, Quotas quotas) {
     return strict ? Conformance.STRICT : Conformance.LENIENT;
   }
 
-  /** Settings that say nothing of limits. */
+  /** Creates settings without quotas. */
   public RealmSettings(Uri uri, RoutingSettings routing) {
     this(uri, routing, Quotas.NONE);
   }
@@ -96,7 +94,7 @@ public record RealmSettings(Uri uri, RoutingSettings routing, Quotas quotas) {
     return new RealmSettings(uri, RoutingSettings.STRICT);
   }
 
-  /** Returns whether a message that breaks the protocol always ends its session. */
+  /** Returns whether every protocol violation closes the session. */
   public boolean strictMessages() {
     return routing.conformance() == Conformance.STRICT;
   }
@@ -128,22 +126,21 @@ public record RealmSettings(Uri uri, RoutingSettings routing, Quotas quotas) {
     return routing.disclosure();
   }
 
-  /** Returns the longest time limit of a call. */
+  /** Returns the maximum timeout of a call. */
   public Duration callTimeoutMax() {
     return routing.callTimeoutMaximum();
   }
 
-  /** Returns how far callers and publishers are trusted. */
   public TrustLevels trustLevels() {
     return routing.trustLevels();
   }
 
-  /** Returns the topics and patterns whose events are remembered. */
+  /** Returns the topics and patterns whose events are stored. */
   public List<HistorySettings> histories() {
     return routing.eventHistory();
   }
 
-  /** Returns whether clients are held to the letter of WAMP, and may expect it of the router. */
+  /** Returns whether clients must follow WAMP strictly, and can expect the router to do so. */
   public boolean isStrict() {
     return strictRequestIds() && strictRoles();
   }

@@ -6,9 +6,9 @@ import io.starling.wamp.uri.Uri;
 /** Why a call was not dispatched to a callee. */
 @SuppressWarnings("ImmutableEnumChecker") // A Uri is immutable.
 public enum Rejection {
-  /** The callee left or unregistered meanwhile. */
+  /** The callee has left or unregistered. */
   GONE(WampUris.NO_SUCH_PROCEDURE, "the callee left before it was invoked"),
-  /** It works on as many invocations as it allows. */
+  /** It is at its concurrency limit. */
   BUSY(WampUris.UNAVAILABLE, "every callee is at its concurrency limit"),
   /** Its outbound queue is over the soft limit. */
   OVER_BUDGET(WampUris.UNAVAILABLE, "every callee reads its invocations too slowly"),
@@ -45,12 +45,12 @@ public enum Rejection {
     this.text = text;
   }
 
-  /** Returns what the caller gets when no other callee takes the call. */
+  /** Returns the caller's error if no other callee takes the call. */
   public Uri error() {
     return error;
   }
 
-  /** Returns the same for people. */
+  /** Returns the message of that error. */
   public String text() {
     return text;
   }

@@ -1,26 +1,26 @@
 package io.starling.router.port;
 
 /**
- * What one node tells another of a client that has come back to a transport of the one, while its
- * session lives on the other.
+ * The kinds of messages between the node that has a resumed client's transport and the node that
+ * has its session.
  */
 public enum RelayStep {
-  /** There is such a transport; HELLO follows. */
+  /** The transport has opened; HELLO follows. */
   OPENED,
-  /** A message of the client, or for it. */
+  /** A message from or for the client. */
   MESSAGE,
-  /** So much was taken of what the receiver has sent. */
+  /** Acknowledges a number of bytes, for flow control. */
   TAKEN,
-  /** The client has sent what cannot be read. */
+  /** The client has sent a message that cannot be parsed. */
   VIOLATED,
-  /** The transport takes no more of the client. */
+  /** The transport refuses further input from the client. */
   REFUSED,
   /** The transport's node failed while it handled a message. */
   FAILED,
-  /** No more is to be read from the client for now. */
+  /** Pauses reading from the client. */
   PAUSED,
-  /** The client is read from again. */
+  /** Resumes reading from the client. */
   READING,
-  /** The transport is gone, or has to go. */
+  /** The transport has closed, or must close. */
   LOST
 }

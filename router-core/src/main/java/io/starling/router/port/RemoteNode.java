@@ -4,14 +4,13 @@ import io.starling.wamp.uri.Uri;
 import java.util.UUID;
 
 /**
- * Another node of the cluster, for as long as this one has a working link to it: when the link was
- * broken, or the node has started anew, there is another object.
+ * Another node of the cluster, for the lifetime of one link to it. A reconnect or a restart of that
+ * node yields a new object.
  *
  * <p>Threads: safe for all, except for sending.
  */
 public interface RemoteNode {
 
-  /** Returns the node's name, for people. */
   String name();
 
   /** Returns the node's availability zone; empty if it has none. */
@@ -27,10 +26,10 @@ public interface RemoteNode {
   /** Returns the node's number in session ids. */
   int tag();
 
-  /** Tells this start of the node from others, whatever the number of links to it. */
+  /** Identifies this run of the node. It stays the same across links. */
   UUID process();
 
-  /** Returns whether the link works: a plain read, false from the moment when it ends. */
+  /** Returns whether the link is up. This is a plain read, and false as soon as the link ends. */
   boolean isReachable();
 
   /** Returns whether the node takes new calls: not while it drains or does not answer. */
@@ -97,7 +96,7 @@ public interface RemoteNode {
    * lost when the link ends. The payload is borrowed: it has been encoded when this returns.
    *
    * @param loop the number of the sending loop, on whose thread this is called
-   * @return false if the queue is full. The caller must then do what it has stated
+   * @return false if the queue is full. The caller must then act as {@code whenFull} says
    */
   @CheckReturnValue
   boolean send(int loop, NodeMessage message, WhenFull whenFull);

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The other nodes of a cluster, as the router sees them: who they are, and where it tells them what
- * it has to offer. What they have to offer comes in by {@code Router.install}, what they send by
- * {@code RouterLoop.receive}; what becomes of them, a {@link NodeListener} is told.
+ * Lists the other nodes of the cluster, and announces this node's routes to them. Their routes
+ * arrive through {@code Router.install}, their messages through {@code RouterLoop.receive}, and
+ * their state changes through a {@link NodeListener}.
  *
  * <pre>
  *   a session registers    -> changed(realm, route, true)  -> cluster -> other nodes
@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  */
 public interface RemoteRoutes {
 
-  /** The most tags that nodes can have. */
+  /** The number of possible node tags. */
   int TAGS = 1 << 12;
 
-  /** A node that is alone. */
+  /** For a node without a cluster. */
   RemoteRoutes NONE =
       new RemoteRoutes() {
         @Override
@@ -61,31 +61,30 @@ public interface RemoteRoutes {
   }
 
   /**
-   * Returns this node's number in session ids, from 0 to 4095, the same as long as the node has
-   * sessions; -1 when there is no cluster. Two nodes may have the same one for a while.
+   * Returns this node's number in session ids, from 0 to 4095; -1 without a cluster. It does not
+   * change while the node has sessions. Two nodes can temporarily have the same tag.
    */
   int tag();
 
   /**
-   * Returns the secret that the ids of subscriptions and registrations are made with, the same on
-   * all nodes; empty for one of the router's own. It is asked for with each new id, until it is not
-   * empty.
+   * Returns the cluster-wide secret from which subscription and registration ids are derived. If it
+   * is empty, the router uses a secret of its own, and asks again for each new id.
    */
   byte[] key();
 
   /**
-   * Called when a route of this node came or went. The changes of a realm come one after the other,
-   * in the order in which they took effect.
+   * Called when a route of this node is added or removed. A realm's changes are reported one at a
+   * time, in the order in which they took effect.
    */
   void changed(Uri realm, Route route, boolean there);
 
   /**
-   * Called when a realm is used for the first time, or anew after {@link #closed}: routes of others
-   * that {@code Router.install} had refused are wanted now.
+   * Called when a realm is first used, or reopened after {@link #closed}. {@code Router.install}
+   * now accepts the remote routes that it had refused.
    */
   void opened(Uri realm);
 
-  /** Called when a realm is gone, with all routes of others. */
+  /** Called when a realm is closed, which drops its remote routes. */
   void closed(Uri realm);
 
   /**
@@ -110,8 +109,8 @@ public interface RemoteRoutes {
   }
 
   /**
-   * Returns the names of nodes that run and that this one has lost, or has not found: what they
-   * have to offer is not known here.
+   * Returns the names of running nodes that this node has lost or not yet reached. Their routes are
+   * unknown here.
    */
   default List<String> outOfReach() {
     return List.of();

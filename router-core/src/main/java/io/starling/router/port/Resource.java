@@ -2,7 +2,7 @@ package io.starling.router.port;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a session has some of at a time, so that its number can be bounded. */
+/** Something that a session holds, and whose count can be limited. */
 public enum Resource {
   /** The session itself. */
   SESSIONS(
@@ -12,7 +12,6 @@ public enum Resource {
       Quota.SESSIONS_PER_ADDRESS,
       Quota.SESSIONS_PER_USER,
       Quota.SESSIONS_PER_REALM),
-  /** Its registrations. */
   REGISTRATIONS(
       "registrations",
       384,
@@ -20,7 +19,6 @@ public enum Resource {
       Quota.REGISTRATIONS_PER_ADDRESS,
       Quota.REGISTRATIONS_PER_USER,
       Quota.REGISTRATIONS_PER_REALM),
-  /** Its subscriptions. */
   SUBSCRIPTIONS(
       "subscriptions",
       384,
@@ -28,7 +26,7 @@ public enum Resource {
       Quota.SUBSCRIPTIONS_PER_ADDRESS,
       Quota.SUBSCRIPTIONS_PER_USER,
       Quota.SUBSCRIPTIONS_PER_REALM),
-  /** Its calls that wait for their result. */
+  /** Calls that wait for their result. */
   CALLS(
       "open calls",
       256,
@@ -59,42 +57,39 @@ public enum Resource {
     this.perRealm = perRealm;
   }
 
-  /** Returns what several of it are called. */
+  /** Returns the plural noun for messages. */
   public String noun() {
     return noun;
   }
 
   /**
-   * About how many bytes of the node's memory one takes, when no other session has the same.
+   * Estimates the bytes of memory for one item that no other session shares.
    *
-   * @param uriLength the length of its URI, which is kept as octets and as text. For a call, it
+   * @param uriLength the length of its URI, which is kept as bytes and as a string. For a call, it
    *     includes the size of the options.
    */
   public long memory(int uriLength) {
     return memory + 2L * uriLength;
   }
 
-  /** Bounds those of a session; null for sessions. */
+  /** Returns null for {@code SESSIONS}. */
   public @Nullable Quota perSession() {
     return perSession;
   }
 
-  /** Bounds those of a client address. */
   public Quota perAddress() {
     return perAddress;
   }
 
-  /** Bounds those of a user. */
   public Quota perUser() {
     return perUser;
   }
 
-  /** Bounds those of a realm. */
   public Quota perRealm() {
     return perRealm;
   }
 
-  /** Returns whether a limit is one of this. */
+  /** Returns whether a quota limits this resource. */
   public boolean isBoundBy(Quota quota) {
     return quota == perSession || quota == perAddress || quota == perUser || quota == perRealm;
   }

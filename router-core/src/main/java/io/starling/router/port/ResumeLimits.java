@@ -5,14 +5,13 @@ import io.starling.settings.Schema;
 import java.time.Duration;
 
 /**
- * The bounds of session resumption ({@code docs/internals/session-resumption.md}).
+ * The limits of session resumption ({@code docs/internals/session-resumption.md}).
  *
- * @param timeout how long a session whose transport is gone waits for its client; zero when no
- *     session can be resumed
+ * @param timeout how long a detached session waits for its client; zero disables resumption
  * @param buffer the bytes of sent messages that are kept for one session until its client has
  *     acknowledged them
- * @param detachedSessions the most sessions of one realm that wait for their clients
- * @param detachedBytes the most bytes that are kept for the waiting sessions of one realm
+ * @param detachedSessions maximum number of detached sessions per realm
+ * @param detachedBytes maximum bytes buffered for one realm's detached sessions
  */
 public record ResumeLimits(
     @Key(
@@ -57,14 +56,13 @@ public record ResumeLimits(
   /** No session can be resumed. */
   public static final ResumeLimits OFF = of(Duration.ZERO);
 
-  /** Checks the bounds. */
   public ResumeLimits {
     if (timeout.isNegative() || buffer < 1 || detachedSessions < 0 || detachedBytes < 0) {
       throw new IllegalArgumentException("resumption limits must not be negative");
     }
   }
 
-  /** Returns the defaults with a time to come back. */
+  /** Returns the defaults with another timeout. */
   public static ResumeLimits of(Duration timeout) {
     return new ResumeLimits(
         timeout, DEFAULT.buffer, DEFAULT.detachedSessions, DEFAULT.detachedBytes);

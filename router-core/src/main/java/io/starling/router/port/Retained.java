@@ -1,12 +1,11 @@
 package io.starling.router.port;
 
 /**
- * That an event is the retained one of its topic, on all nodes alike.
+ * Marks an event as its topic's retained event, on all nodes.
  *
- * @param stamp tells which of two events is the later one
- * @param millis for how long it is retained from now on; 0 for ever
- * @param publisher the session that does not read it from a history, 0 for none
- * @param isNews whether it has just been published; else subscribers have had it, and it is only
- *     kept
+ * @param stamp orders the events of a topic; the later one wins
+ * @param millis the remaining lifetime; 0 for no limit
+ * @param publisher the session that is excluded when it reads the event from a history, 0 for none
+ * @param isNews whether it has just been published; otherwise it is only stored, not delivered
  */
 public record Retained(long stamp, long millis, long publisher, boolean isNews) {}

@@ -6,31 +6,30 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.Set;
 
-/** What a node has to offer to the others in a realm. */
+/** A subscription or callee that a node announces to the other nodes. */
 public sealed interface Route {
 
   /** Returns how the URI is matched. */
   MatchPolicy match();
 
-  /** Returns the topic or procedure, or the pattern of them. */
+  /** Returns the topic, procedure or pattern. */
   Uri uri();
 
   /**
-   * The node has subscribers of a topic or pattern: once, whatever their number. It is known by its
-   * policy and URI.
+   * The node has one or more subscribers of a topic or pattern. Identified by match policy and URI.
    *
-   * @param created when the first of them came, in milliseconds since 1970
+   * @param created when the first one subscribed, in milliseconds since 1970
    */
   record Interest(MatchPolicy match, Uri uri, long created) implements Route {}
 
   /**
-   * A session of the node can be invoked. It is known by its policy, URI and session.
+   * A callee on the node. Identified by match policy, URI and session.
    *
-   * @param options as the callee gave them, but for its limit of concurrent invocations, which its
-   *     own node minds; of custom attributes, those that matter to other nodes
-   * @param order the callee's place among those of all nodes
-   * @param created when the first callee of the registration came, in milliseconds since 1970
-   * @param registration the id that the callee was told
+   * @param options the callee's options, without the concurrency limit, which its own node
+   *     enforces, and with only the custom attributes that other nodes need
+   * @param order the callee's position among the callees of all nodes
+   * @param created when the registration's first callee registered, in milliseconds since 1970
+   * @param registration the id in the callee's REGISTERED
    * @param session the callee
    * @param features what the callee announced for its role
    */

@@ -15,22 +15,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What can be set of how a realm routes.
+ * The routing settings of a realm.
  *
- * @param conformance whether a message that breaks the protocol always ends its session; otherwise
- *     it is refused where it can be answered, and read as it is meant
+ * @param conformance whether every protocol violation closes the session; otherwise the router
+ *     refuses the message where it can reply, and interprets it leniently
  * @param requestIds whether request ids must count 1, 2, 3, ...; otherwise any id from 1 to 2^53 is
- *     taken. Null in the constructor means: as {@code conformance}
+ *     accepted. Null in the constructor means: as {@code conformance}
  * @param roleCheck whether a request of a role that the client did not announce is a protocol
  *     violation. Null in the constructor means: as {@code conformance}
  * @param uriStrictness whether URIs must satisfy the strict rule
  * @param disclosure whether callers and publishers are disclosed
  * @param relayCustomAttributes the custom attributes that are relayed from PUBLISH to EVENT and
  *     from CALL to INVOCATION
- * @param callTimeoutMaximum the longest time limit of a call; a longer one is cut to it; zero for
- *     no limit
- * @param trustLevels how far callers and publishers are trusted
- * @param eventHistory the topics and patterns whose events are remembered; none twice
+ * @param callTimeoutMaximum longer call timeouts are reduced to this; zero for no limit
+ * @param eventHistory the topics and patterns whose events are stored, without duplicates
  * @param deduplicateByTransactionHash whether {@code transaction_hash} is a deduplication id
  * @param circuitBreakers the first that matches a procedure applies
  * @param compatibility the router that the realm imitates
@@ -109,10 +107,10 @@ public record RoutingSettings(
   private static final Pattern CUSTOM_ATTRIBUTE =
       Pattern.compile("_[a-z0-9_]{3,}|x_[a-z][a-z0-9_]*");
 
-  /** The defaults: known habits of deployed clients are tolerated. */
+  /** The defaults, which tolerate known quirks of deployed clients. */
   public static final RoutingSettings LENIENT = Schema.defaults(RoutingSettings.class);
 
-  /** Clients are held to the letter of WAMP; otherwise the defaults. */
+  /** The defaults, with strict WAMP conformance. */
   public static final RoutingSettings STRICT =
       new RoutingSettings(
           Conformance.STRICT,
@@ -133,7 +131,7 @@ public record RoutingSettings(
     STRICT
   }
 
-  /** Completes what follows from the conformance. */
+  /** Defaults the unset checks to {@code conformance}. */
   public RoutingSettings {
     if (requestIds == null) {
       requestIds = conformance;
@@ -201,7 +199,7 @@ public record RoutingSettings(
         Compatibility.NONE);
   }
 
-  /** Refuses histories that are there twice, and names that no custom option can have. */
+  /** Refuses duplicate histories, and invalid names of custom options. */
   @Override
   public void check() {
     checkHistory();
@@ -226,7 +224,6 @@ public record RoutingSettings(
     }
   }
 
-  /** Returns the same settings with other histories. */
   public RoutingSettings withHistories(List<HistorySettings> others) {
     return new RoutingSettings(
         conformance,
@@ -243,7 +240,6 @@ public record RoutingSettings(
         compatibility);
   }
 
-  /** Returns the same settings with other trust levels. */
   public RoutingSettings withTrustLevels(TrustLevels others) {
     return new RoutingSettings(
         conformance,
@@ -260,7 +256,6 @@ public record RoutingSettings(
         compatibility);
   }
 
-  /** Returns the same settings, imitating another router. */
   public RoutingSettings withCompatibility(Compatibility other) {
     return new RoutingSettings(
         conformance,

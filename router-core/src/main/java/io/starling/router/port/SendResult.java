@@ -1,10 +1,10 @@
 package io.starling.router.port;
 
-/** What became of a message that a {@link Link} was asked to send. */
+/** The result of sending a message on a {@link Link}. */
 public enum SendResult {
   /** It is queued. */
   SENT,
-  /** It is longer than the client is willing to receive. */
+  /** It exceeds the client's maximum message size. */
   TOO_LONG,
   /** Its payload has a value that the client's serializer cannot express. */
   UNREPRESENTABLE,

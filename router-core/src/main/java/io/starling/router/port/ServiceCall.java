@@ -11,16 +11,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a procedure of {@link Services}: who calls, the arguments, and the one answer.
+ * A call of one of the {@link Services}: the caller, the arguments, and the methods to answer it.
  *
- * <p>Threads: immutable but for the answer, which any thread may give. The first answer counts; one
- * that comes after the call has ended (timeout, cancel, caller gone) is ignored.
+ * <p>Threads: immutable except for the answer, which any thread may give. The first answer wins; an
+ * answer after the call has ended (timeout, cancel, caller gone) is ignored.
  */
 public interface ServiceCall {
 
-  /**
-   * A keyword argument of the error for arguments that cannot be parsed, however often they come.
-   */
+  /** The keyword argument that marks an error for unparsable arguments, which no retry can fix. */
   String UNREADABLE = "x_unreadable";
 
   /** Returns the caller's realm. */
@@ -72,7 +70,6 @@ public interface ServiceCall {
   /** Returns the caller's session. */
   long session();
 
-  /** Returns who the caller is. */
   Principal principal();
 
   /**
@@ -87,18 +84,17 @@ public interface ServiceCall {
         : null;
   }
 
-  /** Returns where the caller's connection comes from. */
   Origin origin();
 
-  /** Returns its place in a trace, or null. */
+  /** Returns the call's trace context, or null. */
   default @Nullable TraceContext trace() {
     return null;
   }
 
   /**
-   * The positional arguments. Long ones are read when somebody asks first, on that thread.
+   * Returns the positional arguments. Large ones are parsed on first access, on the calling thread.
    *
-   * @throws IllegalArgumentException when long ones have a value that cannot be made
+   * @throws IllegalArgumentException if large arguments have a value that cannot be parsed
    */
   List<@Nullable Object> args();
 
@@ -110,25 +106,25 @@ public interface ServiceCall {
   /** Returns the keyword arguments, as {@link #args}. */
   Map<String, @Nullable Object> kwargs();
 
-  /** Returns whether there is much to read, which takes a processor for a while. */
+  /** Returns whether the arguments are so large that parsing takes noticeable CPU time. */
   default boolean isLong() {
     return false;
   }
 
-  /** Returns the longest answer that the caller takes, in bytes. */
+  /** Returns the largest answer that the caller accepts, in bytes. */
   default long answerSizeMax() {
     return Long.MAX_VALUE;
   }
 
-  /** Returns whether the caller takes progressive results. */
+  /** Returns whether the caller accepts progressive results. */
   default boolean takesProgress() {
     return false;
   }
 
   /**
-   * Sends a progressive result to a caller who takes them.
+   * Sends a progressive result, if the caller accepts them.
    *
-   * @return false when the call is known to have ended, so that nobody waits for more
+   * @return false if the call is known to have ended
    */
   default boolean progress(List<? extends @Nullable Object> args) {
     return false;
@@ -169,7 +165,7 @@ public interface ServiceCall {
     result(args, Map.of());
   }
 
-  /** Answers with an ERROR that says why. */
+  /** Answers with an ERROR that has a message. */
   default void error(Uri error, String text) {
     error(error, List.of(text), Map.of());
   }

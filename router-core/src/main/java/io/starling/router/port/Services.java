@@ -7,9 +7,9 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedures that modules around the core answer: the port of administration and of bridges. A
- * call is authorised, limited, timed out and cancelled as any other. What clients have registered
- * and the core's own procedures come first.
+ * The procedures that modules outside the core implement, such as administration and bridges. Their
+ * calls are authorized, limited, timed out and canceled like any other. Clients' registrations and
+ * the core's own procedures take precedence.
  *
  * <p>Threads: called from any loop; must not block.
  */
@@ -18,7 +18,7 @@ public interface Services {
   /** No procedures. */
   Services NONE = (realm, procedure) -> null;
 
-  /** Returns the procedure of this name in a realm, or null when there is none. */
+  /** Returns a realm's procedure, or null if it does not exist. */
   @Nullable Service find(Uri realm, Uri procedure);
 
   /**
@@ -46,7 +46,7 @@ public interface Services {
    */
   default void revokeForbidden(long session, BiPredicate<Authorizer.Action, Uri> isForbidden) {}
 
-  /** Returns these procedures together with others, which come second. */
+  /** Combines these procedures with others, which have lower precedence. */
   default Services and(Services others) {
     Services first = this;
     return new Services() {

@@ -18,23 +18,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedFrames {
 
-  /** The number of kinds of frames that links tell apart. */
+  /** The number of frame kinds that links distinguish. */
   public static final int KINDS = 22;
 
-  /** Most messages have one kind of receivers, and need no array. */
+  /** Most messages need only one kind of frame, and thus no array. */
   private @Nullable ByteBuf first;
 
   private int firstKind;
   private @Nullable ByteBuf @Nullable [] others;
   private @Nullable Map<SerializerFormat, EncodedMessage> onHeap;
 
-  /** Makes it without frames. */
   public SharedFrames() {}
 
   /**
-   * Returns the frame of a kind, or null when none was made yet; a borrowed reference.
+   * Returns a borrowed reference to the frame of a kind, or null if it is not encoded yet.
    *
-   * @param kind a number that links agree upon: equal kinds mean equal bytes, below {@link #KINDS}
+   * @param kind a number below {@link #KINDS} that links agree on: equal kinds mean equal bytes
    */
   public @Nullable ByteBuf get(int kind) {
     if (kind == firstKind) {
@@ -56,7 +55,7 @@ public final class SharedFrames {
     others[kind] = frame;
   }
 
-  /** Returns the encodings that sessions keep for a resumption, to be shared and added to. */
+  /** Returns the shared, mutable cache of the encodings that sessions keep for resumption. */
   public Map<SerializerFormat, EncodedMessage> onHeap() {
     if (onHeap == null) {
       onHeap = new EnumMap<>(SerializerFormat.class);

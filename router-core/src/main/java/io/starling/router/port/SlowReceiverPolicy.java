@@ -4,7 +4,7 @@ package io.starling.router.port;
 public enum SlowReceiverPolicy {
   /** The event is dropped for this session and counted. */
   DROP,
-  /** The publisher is not read from until the queue has shrunk, at most one second. */
+  /** Reading from the publisher pauses until the queue has shrunk, for at most one second. */
   PAUSE,
   /** The session is closed. */
   CLOSE

@@ -4,7 +4,7 @@ import io.starling.wamp.message.TraceContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A piece of work in a trace, as OpenTelemetry has it.
+ * An OpenTelemetry span.
  *
  * <p>Threads: safe for all.
  */
@@ -13,7 +13,7 @@ public interface Span {
   /** The attribute that names the realm. */
   String REALM = "starling.realm";
 
-  /** Work that nobody records: what follows from it belongs to its parent. */
+  /** A span that is not recorded. Its children belong to its parent. */
   Span NONE =
       new Span() {
         @Override
@@ -35,25 +35,24 @@ public interface Span {
         public void end(@Nullable String error) {}
       };
 
-  /** Whose work it is. */
+  /** The OpenTelemetry span kind. */
   enum Kind {
-    /** Somebody waits for it. */
+    /** The node handles a request. */
     SERVER,
-    /** The node waits for somebody. */
+    /** The node sends a request, and waits for the response. */
     CLIENT,
-    /** Something is sent, and nobody waits. */
+    /** The node sends a one-way message. */
     PRODUCER,
-    /** Something has come for which nobody waits. */
+    /** The node receives a one-way message. */
     CONSUMER
   }
 
-  /** Returns whether somebody records it. */
   boolean isRecorded();
 
   /**
-   * Returns what messages and requests say that follow from it.
+   * Returns the trace context for the messages and requests that this span causes.
    *
-   * @param parent what it belongs to
+   * @param parent the context of this span's parent
    */
   @Nullable TraceContext next(@Nullable TraceContext parent);
 
@@ -66,9 +65,9 @@ public interface Span {
   Span with(String attribute, Object value);
 
   /**
-   * Ends it; only the first time counts.
+   * Ends the span. Further calls have no effect.
    *
-   * @param error the kind of error that it has ended with, or null
+   * @param error the type of its error, or null
    */
   void end(@Nullable String error);
 }

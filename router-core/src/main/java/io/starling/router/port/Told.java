@@ -8,11 +8,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the receivers of a call or an event are told beside the payload. It is decided where the
- * caller or publisher is, and the same for all receivers.
+ * The details that the receivers of a call or an event get with the payload. They are determined on
+ * the sender's side, and are the same for all receivers.
  *
- * @param disclosed who called or published, or null
- * @param trustlevel how far the realm trusts who called or published, -1 when it does not say
+ * @param disclosed the caller or publisher, or null
+ * @param trustlevel the sender's trust level, -1 if the realm assigns none
  * @param passthru payload passthru attributes, or null
  * @param attributes the custom attributes that the realm relays, usually empty
  */
@@ -34,21 +34,21 @@ public record Told(
   /** The attribute with the number of seconds for which an event is retained. */
   public static final String RETAINED_TTL = "_retained_ttl";
 
-  /** Nothing: what most messages have, shared. */
+  /** The shared empty instance, which most messages use. */
   public static final Told NOTHING = new Told(null, -1, null, Map.of());
 
-  /** Returns the same with or without who called or published. */
+  /** Returns these details with another disclosed sender; null for none. */
   public Told disclosing(@Nullable Discloser who) {
     return Objects.equals(who, disclosed) ? this : of(who, trustlevel, passthru, attributes);
   }
 
-  /** Returns the same for what follows from a piece of work. */
+  /** Returns these details with a span's trace context, if it is recorded. */
   public Told after(Span work) {
     TraceContext next = work.isRecorded() ? work.next(TraceContext.of(attributes)) : null;
     return next == null ? this : of(disclosed, trustlevel, passthru, next.addedTo(attributes));
   }
 
-  /** Returns {@link #NOTHING} where there is nothing to tell. */
+  /** Returns {@link #NOTHING} if all details are empty. */
   public static Told of(
       @Nullable Discloser disclosed,
       long trustlevel,

@@ -5,7 +5,7 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which pieces of work belong to a trace, and how long they take: the port of telemetry.
+ * Records the spans of distributed traces.
  *
  * <pre>{@code
  * Span span = tracer.begin(Span.Kind.CLIENT, "GET", came);
@@ -22,9 +22,9 @@ public interface Tracer {
   Tracer NONE = (_, _, _) -> Span.NONE;
 
   /**
-   * Begins a piece of work.
+   * Begins a span.
    *
-   * @param parent what it belongs to; null when nobody has said so
+   * @param parent the parent's context; null if there is none
    */
   Span begin(Span.Kind kind, String name, @Nullable TraceContext parent);
 

@@ -12,13 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How far a realm trusts its callers and publishers, which callees and subscribers are told as
- * {@code trustlevel} (WAMP, "Call Trust Levels", "Publication Trust Levels"). A greater number is
- * more trust; what follows from it is up to the application.
+ * The trust levels of a realm's callers and publishers, which callees and subscribers receive as
+ * {@code trustlevel} (WAMP, "Call Trust Levels", "Publication Trust Levels"). A higher number means
+ * more trust; the application decides how to use it.
  *
  * <p>Threads: immutable.
  *
- * @param authids level by authid, which counts first; at least 0
+ * @param authids level by authid, which takes precedence; at least 0
  * @param authroles level by authrole; at least 0
  */
 @DocumentKeys(unknown = Unknown.WARNING)
@@ -38,7 +38,7 @@ public record TrustLevels(
         Map<String, Integer> authroles)
     implements Checked {
 
-  /** Nobody has a level. */
+  /** Assigns no levels. */
   public static final TrustLevels NONE = new TrustLevels(Map.of(), Map.of());
 
   /** Copies the maps in their order. */
@@ -69,7 +69,7 @@ public record TrustLevels(
         });
   }
 
-  /** Returns these levels without those of some authids. */
+  /** Returns these levels without the given authids. */
   public TrustLevels without(Collection<String> removed) {
     Map<String, Integer> left = new LinkedHashMap<>(authids);
     removed.forEach(left::remove);

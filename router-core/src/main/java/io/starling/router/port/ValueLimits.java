@@ -3,8 +3,8 @@ package io.starling.router.port;
 import io.starling.settings.Key;
 
 /**
- * What the values may take that a node makes of requests which it reads itself. Objects take many
- * times the octets that they come in.
+ * Memory limits for the requests that the node parses itself. Parsed objects take many times their
+ * encoded size.
  *
  * @param size for all requests together, in bytes
  * @param requestSize for one request, in bytes
@@ -54,7 +54,7 @@ public record ValueLimits(
     this(size, requestSize, 0);
   }
 
-  /** Returns the same with parts of the heap for what is zero. */
+  /** Returns a copy in which each zero is replaced by its default share of the heap. */
   public ValueLimits ofHeap() {
     long heap = Runtime.getRuntime().maxMemory();
     long requests = size == 0 ? heap / 4 : size;

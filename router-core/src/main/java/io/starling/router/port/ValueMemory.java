@@ -10,9 +10,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory of a node for values that it makes of requests itself: bodies in JSON, answers of
- * services, arguments of administration. It is taken before the values are made, and given back
- * when the request is done:
+ * The memory for values that the node parses itself: JSON bodies, service responses and
+ * administration arguments. It is reserved before parsing, and released when the request ends:
  *
  * <pre>{@code
  * try (ValueMemory.Share memory = values.open()) {
@@ -21,33 +20,34 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Small requests have a reserve of their own, so large ones keep nobody out. A realm's requests
- * get two thirds of what all others leave, so they cannot block other realms or administrators
- * while they wait. The realm's administration is limited in the same way, but separately, so that
- * it can still act when the realm's traffic has used its share.
+ * <p>Small requests have a reserve of their own, so large ones cannot block them. A realm's
+ * requests get two thirds of what all others leave, so they cannot block other realms or
+ * administrators while they wait. The realm's administration is limited in the same way, but
+ * separately, so that it can still act when the realm's traffic has used its share.
  *
  * <p>This memory is the part of the node's {@link #budget} that belongs to no realm. Small requests
  * may overdraw the budget, so administrators can still act when it is used up.
  *
- * <p>Threads: safe for all; of a {@link Share} one takes at a time, and any closes it.
+ * <p>Threads: safe for all; one thread at a time grows a {@link Share}, and any can close it.
  */
 public final class ValueMemory {
 
-  /** A request that has no more than this is small. */
+  /** The maximum size of a small request, in bytes. */
   private static final long SMALL = 256 << 10;
 
-  /** What is left for small requests when large ones have taken all: this part as much again. */
+  /** The reserve for small requests is the total limit divided by this. */
   private static final int SMALL_PART = 4;
 
   /**
-   * What a request takes at a time, so that not each number touches what all share: as much again
-   * as it has, between these. Thousands of small ones may wait for long.
+   * A request reserves memory in portions, so that not every value updates the shared counters.
+   * Each portion doubles its memory, within these bounds, which are low because thousands of small
+   * requests can wait for a long time.
    */
   private static final long PORTION_MIN = 1 << 10;
 
   private static final long PORTION_MAX = 16 << 10;
 
-  /** A request wants more than there is for it. */
+  /** A request needs more memory than it can get. */
   public static final class Refusal extends MemoryRefusal {
 
     private static final long serialVersionUID = 1;
@@ -60,7 +60,7 @@ public final class ValueMemory {
   /** The requests that are limited together. */
   private record Holder(Uri realm, boolean isAdministration) {}
 
-  /** What one request has. */
+  /** The memory of one request. */
   public final class Share implements LongConsumer, AutoCloseable {
 
     private final Reservation charged = requests.open();
@@ -74,9 +74,9 @@ public final class ValueMemory {
     }
 
     /**
-     * Takes memory.
+     * Reserves memory.
      *
-     * @throws Refusal when that is more than there is for the request, which keeps what it has
+     * @throws Refusal if a limit would be exceeded; the request keeps its earlier memory
      */
     @Override
     public void accept(long bytes) {
@@ -87,7 +87,7 @@ public final class ValueMemory {
     }
 
     private synchronized void take(long bytes) {
-      if (isClosed) { // Somebody still reads what nobody waits for.
+      if (isClosed) { // A thread still parses a request that has ended.
         throw new Refusal("the request is done", true);
       }
       if (has + bytes > limits.requestSize()) {
@@ -99,7 +99,7 @@ public final class ValueMemory {
       }
       long room = limits.size() + (has + bytes <= SMALL ? limits.size() / SMALL_PART : 0);
       long others;
-      do { // Nobody sees what is not taken after all.
+      do { // CAS, so other threads never see a refused amount.
         others = taken.get();
         if (others + bytes > room) {
           throw refusal(
@@ -146,7 +146,7 @@ public final class ValueMemory {
       return new Share(holder);
     }
 
-    /** Gives all of it back, whichever thread has it: the request is done. */
+    /** Releases all of the request's memory; from any thread. */
     @Override
     public void close() {
       synchronized (this) {
@@ -165,7 +165,6 @@ public final class ValueMemory {
   private final LongAdder refused = new LongAdder();
   private final Map<Holder, Long> takenByHolder = new ConcurrentHashMap<>();
 
-  /** Makes a memory of which nothing is taken. */
   public ValueMemory(ValueLimits limits) {
     this.limits = limits;
     this.requests =
@@ -198,7 +197,7 @@ public final class ValueMemory {
     return new Share(new Holder(realm, true));
   }
 
-  /** Returns the bytes that requests have. */
+  /** Returns the bytes that requests have reserved. */
   public long taken() {
     return taken.get();
   }

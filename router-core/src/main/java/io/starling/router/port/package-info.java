@@ -1,6 +1,5 @@
 /**
- * What the core needs from outside and what outside needs to know of it: ports that other modules
- * implement, settings, counters.
+ * The interfaces between the core and other modules, with their settings and counters.
  *
  * <p>Start here: {@link io.starling.router.port.Link}, {@link
  * io.starling.router.port.Authenticator}, {@link io.starling.router.port.Authorizer}.
