@@ -43,7 +43,7 @@ public final class BindingDenials {
     return roles.stream().filter(role -> !role.startsWith(DECLINED)).toList();
   }
 
-  /** Returns what {@code Principal.bindingGroups} is for a session now. */
+  /** Returns a session's current {@code Principal.bindingGroups}. */
   public static Set<String> groups(Realm realm, Rights rights) {
     return realm.hasBindingDenials()
         ? Copies.ofSet(Group.withParents(held(realm, rights), realm::effectiveGroup))

@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What has to be granted by its name or its namespace. A grant on all URIs, as applications like to
- * have it, makes no administrators, and does not show what its owner may not use.
+ * Policies for URIs that must be granted by name or namespace. Applications often grant all URIs.
+ * Such a grant makes no administrators, and does not reveal what its owner may not use.
  */
 public final class ByName {
 
-  /** The namespaces of administration: our own, and those of its aliases. */
+  /** The administration namespace and its aliases. */
   public static final List<String> ADMINISTRATION =
       List.of("starling", "bondy", "com.bondy", "com.leapsight.bondy");
 
@@ -59,21 +59,19 @@ public final class ByName {
     return policy;
   }
 
-  /** Returns the grants of a policy that name what they are about, and all denials. */
+  /** Returns a policy with all denials, but only the grants inside these namespaces. */
   static Policy of(Policy policy) {
     return policy.byName(ALL);
   }
 
-  /** Returns whether a procedure of administration is granted under any of its names. */
+  /** Returns whether an administration procedure is granted under any of its names. */
   public static boolean allows(Policy.Subject subject, String procedure) {
     return ADMINISTRATION.stream()
         .map(namespace -> Uri.of(namespace + "." + procedure))
         .anyMatch(uri -> subject.allows(Permission.CALL, uri, MatchPolicy.EXACT));
   }
 
-  /**
-   * Returns whether a realm grants a procedure of administration to any role, whatever it denies.
-   */
+  /** Returns whether a realm grants an administration procedure to any role, ignoring denials. */
   public static boolean allowsAnyone(Realm realm, String procedure) {
     return allows(ANYONE.get(realm.effectiveRules(), ByName::withAllGrants), procedure);
   }
@@ -92,7 +90,7 @@ public final class ByName {
     return Subjects.policy(realm).only(uri);
   }
 
-  /** Returns whether a grant that names a procedure, and no other one, lets somebody call it. */
+  /** Returns whether a grant on exactly this procedure allows a call. */
   public static boolean isCallGranted(Realm realm, Rights rights, Uri procedure) {
     return isGranted(realm, rights, Permission.CALL, procedure);
   }
@@ -103,9 +101,7 @@ public final class ByName {
     return subject != null && subject.allows(permission, uri, MatchPolicy.EXACT);
   }
 
-  /**
-   * Returns whether somebody may change users or end their sessions, which makes an administrator.
-   */
+  /** Returns whether a subject may update users or kill sessions. */
   static boolean isAdministrator(Policy.Subject subject) {
     return allows(subject, "user.update") || allows(subject, "session.kill");
   }

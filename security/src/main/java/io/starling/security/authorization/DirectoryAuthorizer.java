@@ -14,21 +14,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides by the groups and grants of a directory. A realm without security allows everything, one
- * that is not there nothing.
+ * Authorizes by the groups and grants of a directory. A realm without security allows everything,
+ * and a missing realm allows nothing.
  *
  * <pre>{@code
  * Router router = new Router(limits, new Ports(directory, ..., new DirectoryAuthorizer(directory), ...), ...);
  * directory.onChange(new Enforcement(directory, router));
  * }</pre>
  *
- * <p>What the rights of a session are made of is told by {@link Principal.Rights}: {@code
- * ANONYMOUS} has the role anonymous; others are those of a user, who must be in the realm and
- * enabled, with {@code all} groups of theirs, or with those groups that are named as long as they
- * are a member of them. The groups are those of the moment, not of the login.
+ * <p>{@link Principal.Rights} determines a session's roles. {@code ANONYMOUS} has the role
+ * anonymous. Other rights name a user, who must exist and be enabled, with either {@code all} of
+ * its groups or the named groups that it still belongs to. The current groups apply, not those at
+ * login.
  *
- * <p>Threads: safe for all. A change of the directory counts for each question that is asked after
- * it has been told to the listeners of the directory.
+ * <p>Threads: safe for all. A change applies to every decision that starts after the directory has
+ * notified its listeners.
  */
 public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedures {
 
@@ -38,12 +38,12 @@ public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedure
   private final ConcurrentMap<Uri, DirectoryRights> rights = new ConcurrentHashMap<>();
   private volatile Consumer<Uri> onDecidingChange = _ -> {};
 
-  /** Makes an authorizer that follows a directory from now on. */
+  /** Creates an authorizer that follows a directory's changes. */
   public DirectoryAuthorizer(SecurityDirectory directory) {
     this(directory, ProtectedProcedures.NONE);
   }
 
-  /** Makes an authorizer that protects further procedures than authenticators and authorizers. */
+  /** Creates an authorizer that also protects the procedures of features. */
   public DirectoryAuthorizer(SecurityDirectory directory, ProtectedProcedures ofFeatures) {
     this.directory = directory;
     this.ofFeatures = ofFeatures;
@@ -112,7 +112,7 @@ public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedure
     }
   }
 
-  /** Returns whether a session of a user may have other rights now. */
+  /** Returns whether a change of a user can affect the permissions of its sessions. */
   static boolean changesRights(@Nullable User before, @Nullable User after) {
     return before == null
         || after == null

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What may be done in one realm of a directory. What is known of a version is computed when it is
- * first asked for; grants that have not changed stay compiled.
+ * The permissions in one realm of a directory. Each version's state is computed on first use, and
+ * unchanged grants stay compiled.
  *
  * <p>Threads: safe for all.
  */
@@ -42,10 +42,10 @@ final class DirectoryRights implements RealmRights {
   private volatile @Nullable Present present;
 
   /**
-   * What is known of one version: it was read after the version, and so is at least as new.
+   * The cached state of one version. It is read after the version, and so is at least as new.
    *
-   * @param realm null when there is none
-   * @param named those of the grants that count only by name
+   * @param realm null if the realm does not exist
+   * @param named the policy for URIs that must be granted by name
    * @param exact the policies of protected procedures that clients have used
    */
   private record Present(
@@ -58,7 +58,7 @@ final class DirectoryRights implements RealmRights {
       Compiled named,
       Map<Uri, Policy> exact) {}
 
-  /** A policy, and what those may do who were asked about. */
+  /** A policy, with a cache of its subjects. */
   private record Compiled(
       Policy policy, Map<Rights, Policy.Subject> subjects, AtomicLong excessBytes) {
 
@@ -73,7 +73,7 @@ final class DirectoryRights implements RealmRights {
     this.protection = protection;
   }
 
-  /** What was known counts no more. */
+  /** Invalidates the cached state. */
   void outdate() {
     version.incrementAndGet();
   }
@@ -228,7 +228,7 @@ final class DirectoryRights implements RealmRights {
         || hasDenial(rights, action, uri, match);
   }
 
-  /** Who is not a user of the realm, or disabled, is denied everything. */
+  /** An unknown or disabled user is denied everything. */
   private boolean hasDenial(Rights rights, Action action, Uri uri, MatchPolicy match) {
     Present now = present();
     Policy.Subject subject = subject(now, now.policy(), rights);
@@ -267,7 +267,7 @@ final class DirectoryRights implements RealmRights {
     return made;
   }
 
-  @SuppressWarnings("ReferenceEquality") // Other rules are another object.
+  @SuppressWarnings("ReferenceEquality") // Changed rules are a new object.
   private Present make(long current, @Nullable Present before) {
     Realm found = realm.get();
     Rules rules = found == null ? Rules.NONE : found.effectiveRules();

@@ -17,50 +17,50 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Has a router follow a directory: memberships and registrations that are no longer allowed end,
- * and so do the sessions of users who were removed or disabled or whose credentials are others, and
- * realms that were removed. Listens behind the {@link DirectoryAuthorizer}, which must know of a
- * change before the router asks it again.
+ * Applies directory changes to a router. It ends subscriptions and registrations that are no longer
+ * allowed, closes removed realms, and closes the sessions of users who were removed or disabled or
+ * whose credentials changed. It must listen after the {@link DirectoryAuthorizer}, which has to see
+ * a change before the router asks again.
  *
- * <p>A session that changes its own password or keys stays open. What ends the session that makes a
- * change otherwise does so behind the answer.
+ * <p>A session that changes its own password or keys stays open. If any other change closes the
+ * session that made it, that session gets its response first.
  *
- * <p>Threads: safe for all; what it has the router do happens soon after.
+ * <p>Threads: safe for all; the router acts asynchronously.
  */
 public final class Enforcement implements Consumer<Change> {
 
-  /** Why sessions of a user end who was removed. */
+  /** The close reason for sessions of a removed user. */
   public static final Uri USER_DELETED = Uri.of("starling.user.deleted");
 
-  /** Why sessions of a user end who was disabled. */
+  /** The close reason for sessions of a disabled user. */
   public static final Uri USER_DISABLED = Uri.of("starling.user.disabled");
 
-  /** Why sessions of a user end whose password or keys were changed. */
+  /** The close reason after a change of the user's password or keys. */
   public static final Uri CREDENTIALS_CHANGED = Uri.of("starling.user.credentials_changed");
 
-  /** Why sessions end that have logged in with a ticket that was revoked. */
+  /** The close reason for sessions of a revoked ticket. */
   public static final Uri TICKET_REVOKED = Uri.of("starling.ticket.revoked");
 
-  /** Why sessions end that have logged in with an access token that was revoked. */
+  /** The close reason for sessions of a revoked access token. */
   public static final Uri TOKEN_REVOKED = Uri.of("starling.token.revoked");
 
   private final SecurityDirectory directory;
   private final Router router;
 
-  /** Makes a listener for {@link SecurityDirectory#onChange}. */
+  /** Creates a listener for {@link SecurityDirectory#onChange}. */
   public Enforcement(SecurityDirectory directory, Router router) {
     this.directory = directory;
     this.router = router;
   }
 
-  /** Lets tickets that are revoked end the sessions that have logged in with them. */
+  /** Closes a ticket's sessions when it is revoked. */
   public void follow(Tickets tickets) {
     tickets.onSessionsRevoked(
         (realm, which) ->
             close(realm, which, GoodbyeNotice.of(TICKET_REVOKED, "the ticket was revoked")));
   }
 
-  /** Lets access tokens that are revoked end the sessions that have logged in with them. */
+  /** Closes an access token's sessions when it is revoked. */
   public void follow(RevokedTokens tokens) {
     tokens.onEnded(
         (realm, which) ->
@@ -97,7 +97,7 @@ public final class Enforcement implements Consumer<Change> {
     User before = change.before();
     User after = change.after();
     if (before == null) {
-      return; // No session can be this user's.
+      return; // A new user has no sessions.
     }
     if (after == null) {
       close(realm, before, GoodbyeNotice.of(USER_DELETED, "the user was removed"));
@@ -120,7 +120,7 @@ public final class Enforcement implements Consumer<Change> {
     }
   }
 
-  /** Here and, when this realm has the password and keys of users of others, in those. */
+  /** Closes a user's sessions, including those in realms that use this one for single sign-on. */
   private void close(Uri realm, User user, GoodbyeNotice goodbyeNotice) {
     Predicate<Principal> isHe = who -> who.authid().equals(user.username());
     close(realm, isHe, goodbyeNotice);
@@ -129,7 +129,7 @@ public final class Enforcement implements Consumer<Change> {
     }
   }
 
-  /** Ends sessions: that which makes the change when it has its answer, unless it may stay. */
+  /** The session that makes the change is closed after its response, unless it is exempt. */
   private void close(Uri realm, Predicate<Principal> whose, GoodbyeNotice goodbyeNotice) {
     Changer changer = Changer.present();
     if (changer != null && changer.session() > 0 && changer.session() != goodbyeNotice.exempt()) {

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why something is allowed or refused.
+ * Why a request is allowed or refused.
  *
  * @param outcome the decision and its kind
- * @param rule the grant or the denial that decided; none when there is nothing that allows it
- * @param roles all roles that counted, each told by the way from one that the subject has itself
- * @param nearMisses grants that would have decided otherwise if one thing were different, the first
- *     {@value #NEAR_MISSES_MAX}
+ * @param rule the deciding grant or denial; empty if none applies
+ * @param roles the effective roles, each as the path from one of the subject's direct roles
+ * @param nearMisses the first {@value #NEAR_MISSES_MAX} grants that would have changed the decision
+ *     if one thing were different
  */
 public record Explanation(
     Outcome outcome, Optional<Rule> rule, List<List<Role>> roles, List<NearMiss> nearMisses) {
 
-  /** The most near misses that are told. */
+  /** The maximum number of near misses reported. */
   public static final int NEAR_MISSES_MAX = 20;
 
   /** How it was decided. */
@@ -40,41 +40,39 @@ public record Explanation(
 
   /** Why a grant or denial did not decide. */
   public enum Difference {
-    /** It is of a role that the subject does not have. */
+    /** It belongs to a role that the subject does not have. */
     ROLE,
     /** It names other permissions. */
     PERMISSION,
     /** It allows only some of the URIs that were asked for. */
     RESOURCE,
-    /** It is a grant of more, as of all URIs, where the URI has to be granted by name. */
+    /** It is too broad for a URI that must be granted by name. */
     NOT_BY_NAME,
-    /** It allows it, and a denial wins. */
+    /** It allows the request, but a denial wins. */
     DENIED
   }
 
   /**
-   * A grant that counted.
+   * The deciding grant.
    *
    * @param grant the grant
-   * @param via the way to its role, from one that the subject has itself
+   * @param via the path to its role from one of the subject's direct roles
    */
   public record Rule(Grant grant, List<Role> via) {}
 
   /** A grant that nearly decided. */
   public record NearMiss(Grant grant, Difference difference) {}
 
-  /** Copies its arguments. */
   public Explanation {
     roles = List.copyOf(roles);
     nearMisses = List.copyOf(nearMisses);
   }
 
-  /** Returns a decision that no grant had a part in. */
+  /** Returns a decision that involves no grant. */
   static Explanation without(Outcome outcome) {
     return new Explanation(outcome, Optional.empty(), List.of(), List.of());
   }
 
-  /** Returns whether it is allowed. */
   public boolean isAllowed() {
     return outcome == Outcome.ALLOWED
         || outcome == Outcome.SECURITY_OFF

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out why one thing is allowed or refused, by looking at each grant of a realm. */
+/** Explains one decision by examining every grant of a realm. */
 final class Explanations {
 
   private final Policy policy;
@@ -29,10 +29,10 @@ final class Explanations {
   private final MatchPolicy match;
 
   /**
-   * Makes one.
+   * Prepares to explain a question.
    *
-   * @param reached the roles whose grants count, each with the one that it follows from
-   * @param denying the same for denials
+   * @param reached the roles whose grants apply, each mapped to the role that inherits from it
+   * @param denying the roles whose denials apply, mapped in the same way
    */
   Explanations(
       Policy policy,
@@ -153,7 +153,7 @@ final class Explanations {
     return role ? Difference.PERMISSION : named ? Difference.ROLE : null;
   }
 
-  /** Returns the way from a role that the subject has itself. */
+  /** Returns the inheritance path from one of the subject's direct roles. */
   private List<Role> wayTo(Role role) {
     List<Role> way = new ArrayList<>();
     way.add(role);

@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many patterns, asked as one set of URIs. A URI is found with one look-up for all exact patterns,
- * one for all prefixes and one for each shape of wildcard patterns of as many components. Topic
- * filters are compared one by one.
+ * An index of patterns, queried as one set of URIs. Matching a URI takes one lookup for all exact
+ * patterns, one for all prefixes, and one for each wildcard shape of the same length. Topic filters
+ * are compared one by one.
  *
  * <p>Threads: immutable.
  */
@@ -32,12 +32,12 @@ final class PatternIndex {
   private final Map<Shape, Set<List<String>>> shapes = new HashMap<>();
 
   /**
-   * None begins with another. So if one is the beginning of a text, it is the greatest that is not
-   * greater than the text: all that lies between a prefix and a text begins with the prefix.
+   * No prefix here starts with another. A matching prefix is therefore the floor of the string,
+   * because everything that sorts between the two starts with the prefix.
    */
   private final NavigableSet<String> prefixes = new TreeSet<>();
 
-  /** Exact patterns and prefixes, to find what begins with a text. */
+  /** Exact patterns and prefixes, sorted for prefix searches. */
   private final NavigableSet<String> texts = new TreeSet<>();
 
   /** The number of components and which of them are literal. */
@@ -154,10 +154,7 @@ final class PatternIndex {
     return text != null && text.startsWith(prefix);
   }
 
-  /**
-   * Returns whether a wildcard pattern matches these components, of which the empty ones stand for
-   * any.
-   */
+  /** Returns whether a wildcard pattern covers these components. An empty one means any. */
   private boolean hasGeneralOf(List<String> components) {
     for (Map.Entry<Shape, Set<List<String>>> entry : shapes.entrySet()) {
       Shape shape = entry.getKey();

@@ -25,24 +25,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups and grants of a realm, in the form that answers questions. A change of either makes
- * another policy.
+ * A realm's groups and grants, compiled for authorization. A change of either needs a new policy.
  *
  * <pre>{@code
  * Policy policy = new Policy(groups, grants);
  * boolean may = policy.of(Set.of(new Role.OfUser("bob"))).allows("wamp.call", uri, EXACT);
  * }</pre>
  *
- * <p>The rules: who has a role has the grants of the groups that it is a member of, transitively,
- * and those of {@link Role#ALL}. {@link GrantPrecedence} decides between a grant and a denial. Who
- * asks for a pattern asks for all URIs that it matches: one single grant has to cover them all, and
- * no denial may match any of them.
+ * <p>A role has the grants of its groups, transitively, and those of {@link Role#ALL}. {@link
+ * GrantPrecedence} decides between a grant and a denial. A request for a pattern covers all URIs
+ * that it matches: a single grant must cover them all, and no denial may match any of them.
  *
- * <p>Two changes that were made at once on different nodes can leave something that goes together
- * no more. It never allows more than either change meant to: a group that is gone gives nothing to
- * its members, and of groups that are members of each other only the denials count for both.
+ * <p>Concurrent changes on different nodes can leave inconsistent data. The result never allows
+ * more than either change intended: a deleted group gives nothing to its members, and groups in a
+ * cycle inherit only each other's denials.
  *
- * <p>The grants of a role are compiled when it is first asked for, once for all who have the role.
+ * <p>A role's grants are compiled on first use, and shared by all subjects with that role.
  *
  * <p>Threads: safe for all.
  */
@@ -62,10 +60,10 @@ public final class Policy {
   private final ConcurrentHashMap<Role, RoleGrants> compiledDenials = new ConcurrentHashMap<>();
 
   /**
-   * Makes a policy.
+   * Creates a policy in which denials always win.
    *
-   * @param groups the groups, the prototype's included; of two with the same name the later counts
-   * @param grants the grants, the prototype's included
+   * @param groups including the prototype's; the later of two with the same name wins
+   * @param grants including the prototype's
    */
   public Policy(Collection<Group> groups, Collection<Grant> grants) {
     this(groups, grants, GrantPrecedence.DENY);
@@ -97,8 +95,8 @@ public final class Policy {
   }
 
   /**
-   * Returns the same groups and grants where a URI of these namespaces has to be granted by name: a
-   * grant of more, as of all URIs, does not count.
+   * Returns a policy that ignores grants outside these namespaces, such as a grant on all URIs.
+   * Denials still apply.
    *
    * @param namespaces first components of URIs
    */
@@ -112,7 +110,7 @@ public final class Policy {
                 || namespaces.stream().anyMatch(grant.resource().uri()::isInNamespace));
   }
 
-  /** Returns the same groups and grants where only those grants count that name one URI. */
+  /** Returns a policy with all denials, but only the grants on exactly this URI. */
   Policy only(Uri uri) {
     return new Policy(
         groups.values(),
@@ -125,9 +123,9 @@ public final class Policy {
   }
 
   /**
-   * Returns the rights of who has these roles.
+   * Returns the subject with these roles.
    *
-   * @param roles without those that follow from them
+   * @param roles the direct roles, without inherited ones
    */
   public Subject of(Set<Role> roles) {
     return of(roles, Set.of());
@@ -165,9 +163,10 @@ public final class Policy {
   }
 
   /**
-   * Returns all roles that follow, each with the one it follows from, which may be itself.
+   * Returns all direct and inherited roles, each mapped to the role it was reached from. A direct
+   * role maps to itself.
    *
-   * @param inCircles whether memberships count that lead back to where they begin
+   * @param inCircles whether to follow memberships that form a cycle
    */
   private Map<Role, Role> reach(Set<Role> roles, boolean inCircles) {
     Map<Role, Role> reached = new LinkedHashMap<>();
@@ -217,7 +216,7 @@ public final class Policy {
   }
 
   /**
-   * The rights of who has certain roles, under one policy.
+   * The permissions of a set of roles under one policy.
    *
    * <p>Threads: safe for all.
    */
@@ -267,22 +266,22 @@ public final class Policy {
           : with(new Placeholders(values.authid(), clientId));
     }
 
-    /** Returns the roles, with those that follow from them. */
+    /** Returns the direct and inherited roles. */
     public Set<Role> roles() {
       return reached.keySet();
     }
 
-    /** Returns whether this is one of the roles, or follows from one. */
+    /** Returns whether the subject has a role, directly or by inheritance. */
     public boolean has(Role role) {
       return reached.containsKey(role);
     }
 
     /**
-     * Returns whether something is allowed.
+     * Returns whether a request is allowed.
      *
      * @param permission the name of a permission, such as {@code wamp.call}
-     * @param uri a URI or a pattern; what is malformed is not allowed
-     * @param match {@link MatchPolicy#EXACT} for one URI, else all that the pattern matches
+     * @param uri a URI or a pattern; a malformed one is never allowed
+     * @param match {@link MatchPolicy#EXACT} for one URI; otherwise all matching URIs are requested
      */
     public boolean allows(String permission, Uri uri, MatchPolicy match) {
       if (!uri.isValid(match.rule(false))) {
@@ -317,9 +316,7 @@ public final class Policy {
       return allowed;
     }
 
-    /**
-     * Returns whether some URI of a pattern is allowed, as far as no denial matches it as a whole.
-     */
+    /** Returns whether a grant overlaps a pattern, and no denial covers the whole pattern. */
     public boolean allowsSome(String permission, Uri uri, MatchPolicy match) {
       if (match == MatchPolicy.EXACT || !uri.isValid(match.rule(false))) {
         return allows(permission, uri, match);
@@ -333,8 +330,8 @@ public final class Policy {
     }
 
     /**
-     * Returns whether something is denied, so that nothing can allow it; arguments as {@link
-     * #allows}.
+     * Returns whether a request is explicitly denied or malformed. See {@link #allows} for the
+     * arguments.
      */
     public boolean denies(String permission, Uri uri, MatchPolicy match) {
       if (!uri.isValid(match.rule(false))) {
@@ -352,10 +349,7 @@ public final class Policy {
       return false;
     }
 
-    /**
-     * Tells why something is allowed or refused: the same decision as {@link #allows}, found by
-     * looking at each grant.
-     */
+    /** Explains the decision of {@link #allows} by examining every grant. */
     public Explanation explain(String permission, Uri uri, MatchPolicy match) {
       return new Explanations(
               policy, values, reached, denying, PresenceGrants.translate(permission, uri, match))

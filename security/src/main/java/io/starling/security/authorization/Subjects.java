@@ -25,10 +25,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What the rights of a session come to in a realm. */
+/** Resolves a session's rights to its roles and permissions in a realm. */
 public final class Subjects {
 
-  /** Among the roles of a session: all groups that its user has. */
+  /** The session role that stands for all of the user's groups. */
   static final String ALL_GROUPS = "all";
 
   private Subjects() {}
@@ -38,16 +38,16 @@ public final class Subjects {
     return of(realm, policy(realm), rights);
   }
 
-  /** Makes the policy of a realm as it is now. */
+  /** Builds a realm's current policy. */
   public static Policy policy(Realm realm) {
     Rules rules = realm.effectiveRules();
     return new Policy(rules.groups().values(), rules.grants(), realm.grantPrecedence());
   }
 
   /**
-   * Tells why somebody may do something or not.
+   * Explains why a request is allowed or refused.
    *
-   * @param rights whose, as sessions have them
+   * @param rights those of the requesting session
    */
   public static Explanation explain(Realm realm, Policy policy, Rights rights, Question question) {
     if (!realm.isSecurityEnabled()) {
@@ -106,7 +106,7 @@ public final class Subjects {
         .reduce(Quotas.NONE, Quotas::mostGenerous);
   }
 
-  /** Returns the roles of a user, or of a group, with those that follow from them. */
+  /** Returns the direct and inherited roles of a user or group. */
   public static Set<Role> roles(Realm realm, Role role) {
     Set<Role> own = new HashSet<>(Set.of(role));
     User user = role instanceof Role.OfUser(String name) ? realm.user(name) : null;

@@ -8,14 +8,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The set of URIs that a pattern matches, for questions about sets. The URIs are those of the loose
- * rule: components of any length but 0, and any number of them. No set is empty.
+ * The set of URIs that a pattern matches. URIs follow the loose rule: any number of non-empty
+ * components. No set is empty.
  *
  * @param text the pattern
- * @param match how it is matched; a wildcard pattern without an empty component is one URI, and so
- *     exact. Only the pattern of a grant can be a topic filter; a requested one is a {@link
- *     FilterPart}
- * @param components the text, cut at the dots
+ * @param match how it is matched; a wildcard pattern without an empty component is exact. Only a
+ *     grant's pattern can be a topic filter; a requested one is a {@link FilterPart}
+ * @param components the text, split at the dots
  */
 record UriPattern(String text, MatchPolicy match, List<String> components) implements UriSet {
 
@@ -54,7 +53,7 @@ record UriPattern(String text, MatchPolicy match, List<String> components) imple
     return match == MatchPolicy.FILTER ? !asFilter().isOpen() : match != MatchPolicy.PREFIX;
   }
 
-  /** Returns what all URIs of the set begin with. */
+  /** Returns the common prefix of all URIs in the set. */
   String beginning() {
     if (match == MatchPolicy.FILTER) {
       return TopicFilters.commonPrefix(Uri.of(text)).text();
@@ -125,7 +124,7 @@ record UriPattern(String text, MatchPolicy match, List<String> components) imple
         : overlaps(other.components);
   }
 
-  /** Returns whether a URI of this wildcard pattern begins with a prefix, cut at the dots. */
+  /** Returns whether a URI of this wildcard pattern starts with a prefix, given as components. */
   private boolean mayBeginWith(List<String> prefix) {
     if (prefix.size() > components.size()) {
       return false;

@@ -1,5 +1,5 @@
 /**
- * The decision on rights: grants compiled for fast answers, and the same decision explained.
+ * Authorization: compiles grants for fast decisions, and explains those decisions.
  *
  * <p>Start here: {@link io.starling.security.authorization.Policy}.
  *

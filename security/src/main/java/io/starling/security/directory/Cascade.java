@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a realm has only because of users and groups: their grants, sources and trust levels, and
- * memberships in the groups. It goes with them. Who is new has none of it: what was given to
- * somebody of the same name, on another node while the user was removed, is not theirs.
+ * The grants, sources, trust levels and memberships that are deleted together with some users and
+ * groups. A new user or group also starts without them, because another node may have added some
+ * for the name while its previous holder was being removed.
  */
 record Cascade(
     RealmDefinition definition,
@@ -51,7 +51,7 @@ record Cascade(
     return !memberships.isEmpty() && memberships.stream().anyMatch(groups::contains);
   }
 
-  /** Returns what there is already of users and groups that an update makes. */
+  /** Returns the leftovers under the names of the users and groups that an update creates. */
   static Cascade ofNamesakes(Realm in, RealmUpdate update) {
     Set<Role> made = new HashSet<>();
     update
@@ -73,12 +73,12 @@ record Cascade(
     return of(in, made);
   }
 
-  /** Returns the same, but memberships stay: there is another group of the name. */
+  /** Returns a copy that keeps memberships, for a name that another group still has. */
   Cascade withoutMemberships() {
     return new Cascade(definition, grants, sources, List.of(), List.of(), of);
   }
 
-  /** Removes all but what the update itself has put. */
+  /** Adds the removals to an update, except for objects that it already changes. */
   void removeBy(RealmUpdate update) {
     removeTrustLevels(update);
     for (Grant grant : grants) {

@@ -5,27 +5,26 @@ import io.starling.wamp.uri.Uri;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What was changed in a directory; it is there already when this is told. */
+/** A change of a directory, reported after it has been applied. */
 public sealed interface Change {
 
-  /** Returns the realm that it was changed in. */
   Uri realm();
 
-  /** A realm has come, with all that belongs to it. */
+  /** A realm was added, with all its content. */
   record RealmAdded(Uri realm) implements Change {}
 
-  /** A realm is gone. */
+  /** A realm was removed. */
   record RealmRemoved(Uri realm) implements Change {}
 
-  /** What is said of the realm itself is another. */
+  /** A realm's definition has changed. */
   record DefinitionChanged(Uri realm) implements Change {}
 
   /**
-   * A user is another.
+   * A user was added, changed or removed.
    *
-   * @param before null for a new one
-   * @param after null for one who is gone
-   * @param restated whether passwords that are others are other stored forms of the same ones
+   * @param before null for a new user
+   * @param after null for a removed user
+   * @param restated whether any new password records are for the same password
    */
   record UserChanged(
       Uri realm, String username, @Nullable User before, @Nullable User after, boolean restated)
@@ -41,7 +40,7 @@ public sealed interface Change {
       return locksOut() || changesCredentials();
     }
 
-    /** Returns whether the user logs in by other passwords or keys than before. */
+    /** Returns whether the user's password, keys or single sign-on realm have changed. */
     public boolean changesCredentials() {
       return before != null
           && after != null
@@ -51,9 +50,9 @@ public sealed interface Change {
     }
   }
 
-  /** The groups or grants are others. */
+  /** The groups or grants have changed. */
   record RulesChanged(Uri realm) implements Change {}
 
-  /** The sources are others. */
+  /** The sources have changed. */
   record SourcesChanged(Uri realm) implements Change {}
 }

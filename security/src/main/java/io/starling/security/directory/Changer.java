@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session that makes a change, known wherever the change is told. What would end the session
- * before it has its answer waits until then.
+ * The session that makes a change, available to the change's listeners. They use it to delay
+ * closing that session until it has its response.
  *
  * <p>Threads: safe for all.
  */
@@ -17,7 +17,7 @@ public final class Changer {
 
   private final long session;
 
-  /** Null when the session has its answer. */
+  /** Null once the session has its response. */
   private final AtomicReference<@Nullable List<Runnable>> afterwards =
       new AtomicReference<>(List.of());
 
@@ -25,7 +25,7 @@ public final class Changer {
     this.session = session;
   }
 
-  /** Makes changes by a session, and answers it. */
+  /** Runs a session's change and response, and then the delayed work. */
   public static void as(long session, Runnable changeAndAnswer) {
     Changer changer = new Changer(session);
     try {
@@ -38,22 +38,22 @@ public final class Changer {
     }
   }
 
-  /** Returns who makes the change that is told on this thread; null when it is no session. */
+  /** Returns the session whose change this thread is reporting, or null. */
   public static @Nullable Changer present() {
     return PRESENT.isBound() ? PRESENT.get() : null;
   }
 
-  /** Tells of changes that this session makes. */
+  /** Runs a task with this session as the current changer. */
   public void tell(Runnable telling) {
     ScopedValue.where(PRESENT, this).run(telling);
   }
 
-  /** Returns its id. */
+  /** Returns the session id. */
   public long session() {
     return session;
   }
 
-  /** Runs something when the session has its answer. */
+  /** Runs a task once the session has its response. */
   public void afterwards(Runnable work) {
     List<Runnable> waiting =
         afterwards.getAndUpdate(

@@ -9,24 +9,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries changes of a directory out, so that they last.
+ * Applies changes to a directory durably.
  *
- * <p>Threads: safe for all; may wait, so never on an event loop.
+ * <p>Threads: safe for all; may block, so never on an event loop.
  */
 public interface Changes {
 
   /**
-   * Carries a change out, and waits until it will survive the end of this process; the directory
-   * has it then.
+   * Applies a change, and blocks until it is durable and visible in the directory.
    *
-   * @param change edits the directory that it is given, on this thread, and reads there what it has
-   *     edited. It is called again when another node has changed the same meanwhile
-   * @throws RuntimeException what the change throws, or why it could not be kept; then nothing has
-   *     changed
+   * @param change edits the given directory on this thread, and sees its own edits. It is retried
+   *     after a conflict with another node's change
+   * @throws RuntimeException if the change throws or cannot be stored; nothing has changed then
    */
   <T extends @Nullable Object> T call(Function<SecurityDirectory, T> change);
 
-  /** Carries a change without a result out. */
+  /** Applies a change that has no result. */
   default void run(Consumer<SecurityDirectory> change) {
     call(
         directory -> {
@@ -64,8 +62,7 @@ public interface Changes {
   default void recordClearing(Uri realm, String history, String position) {}
 
   /**
-   * Lists changes of the last week that do not hold since another node has changed the same at
-   * once, one sentence each.
+   * Lists the last week's changes that lost to another node's concurrent change, one sentence each.
    */
   default List<String> overruled() {
     return List.of();
@@ -76,7 +73,7 @@ public interface Changes {
     return false;
   }
 
-  /** Returns whether a user outlives this process; otherwise no document of the realm has them. */
+  /** Returns whether a user is stored. A transient user appears in no realm document. */
   default boolean keeps(Uri realm, String username) {
     return true;
   }

@@ -9,9 +9,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out only the changes whose result passes a check.
+ * Applies only the changes whose result passes a check.
  *
- * @param rule throws if a draft must not be kept
+ * @param rule throws if a draft must not be committed
  */
 public record CheckedChanges(Changes inner, Consumer<SecurityDirectory> rule) implements Changes {
 

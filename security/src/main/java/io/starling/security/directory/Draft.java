@@ -11,10 +11,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a directory begins that is a draft of another one, and what was removed in it.
+ * The state of a draft directory: its base, and the realms removed from it.
  *
- * @param from which changes meanwhile
- * @param edits is told of changes of the draft
+ * @param from the base directory, which can change concurrently
+ * @param edits receives the draft's changes
  */
 record Draft(SecurityDirectory from, Edits edits, Set<Uri> removed) {
 
@@ -22,13 +22,13 @@ record Draft(SecurityDirectory from, Edits edits, Set<Uri> removed) {
     return new Draft(from, edits, ConcurrentHashMap.newKeySet());
   }
 
-  /** Copies a realm when it is first looked at: its copy stays what it was then. */
+  /** Copies a realm from the base on first access. */
   @Nullable Realm take(Uri uri, Map<Uri, Realm> into, Function<Uri, @Nullable Realm> others) {
     Realm present = removed.contains(uri) ? null : from.realm(uri);
     return present == null ? null : into.computeIfAbsent(uri, _ -> new Realm(present, others));
   }
 
-  /** Returns the realms of the draft with those that it has not looked at. */
+  /** Returns the draft's realms, plus the base realms that it has not accessed. */
   Collection<Realm> with(Map<Uri, Realm> own) {
     List<Realm> all = new ArrayList<>(own.values());
     for (Realm realm : from.realms()) {
@@ -39,7 +39,6 @@ record Draft(SecurityDirectory from, Edits edits, Set<Uri> removed) {
     return all;
   }
 
-  /** Says that a realm was removed. */
   void removed(Uri uri) {
     removed.add(uri);
     edits.removed(uri);

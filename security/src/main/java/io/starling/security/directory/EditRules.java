@@ -17,10 +17,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges edits: what an administrator asks for has to go with what is there. What an object has
- * already may stay, though it does not go together since nodes were apart: otherwise nobody could
- * disable a user whose group is gone. All methods throw {@link IllegalArgumentException} with the
- * reason when an edit is not sound.
+ * Validates an administrator's edits against the present state. An object may keep an inconsistency
+ * that a network partition has left, or a user whose group is gone could not be disabled. All
+ * methods throw {@link IllegalArgumentException} with the reason for an invalid edit.
  *
  * @param realms finds a realm
  */
@@ -93,12 +92,12 @@ record EditRules(Function<Uri, @Nullable Realm> realms) {
     }
   }
 
-  /** Checks that users who come or change do not take names of others. */
+  /** Checks that new or changed users do not take other users' names. */
   private static void checkNames(
       @Nullable Realm present, Map<String, User> users, Set<String> unresolved) {
     Map<String, String> owners = new HashMap<>();
     if (present != null) {
-      // Whoever keeps an alias has it before those who ask for it now.
+      // A user who keeps an alias has priority over one who requests it.
       users.forEach((name, user) -> kept(present, user).forEach(alias -> owners.put(alias, name)));
     }
     users.forEach(
@@ -124,7 +123,7 @@ record EditRules(Function<Uri, @Nullable Realm> realms) {
         });
   }
 
-  /** Returns the aliases that a user has, and keeps. */
+  /** Returns the aliases that a user has both before and after the edit. */
   private static Set<String> kept(Realm present, User user) {
     User before = present.user(user.username());
     Set<String> kept = new HashSet<>(user.aliases());
@@ -171,7 +170,7 @@ record EditRules(Function<Uri, @Nullable Realm> realms) {
     }
   }
 
-  /** Checks a group that comes or changes. */
+  /** Checks a new or changed group. */
   static void checkGroup(Realm in, Group group) {
     Map<String, Group> before = in.rules().groups();
     Map<String, Group> groups = new HashMap<>(before);

@@ -2,10 +2,10 @@ package io.starling.security.directory;
 
 import io.starling.wamp.uri.Uri;
 
-/** Is told what is changed in a draft of a directory. */
+/** Receives the changes of a draft directory. */
 public interface Edits {
 
-  /** Lets all of it go. */
+  /** Ignores all changes. */
   Edits NONE =
       new Edits() {
         @Override
@@ -15,7 +15,7 @@ public interface Edits {
         public void removed(Uri realm) {}
       };
 
-  /** Objects have changed; those that are as they were are not among them. */
+  /** Called with only the objects that have changed. */
   void updated(RealmUpdate update);
 
   /** Called when a realm was removed, with all that belongs to it. */

@@ -19,9 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What in a directory does not go together. No edit leaves such a thing behind; two can that were
- * made at once on different nodes, and a store can have denials that deny nothing. Each can be put
- * right by editing the object that is named.
+ * The inconsistencies in a directory. No single edit causes one, but concurrent edits on different
+ * nodes can, and a store can have denials that match nothing. Editing the named object fixes each.
  */
 public final class Findings {
 
@@ -33,7 +32,7 @@ public final class Findings {
     this.realm = realm;
   }
 
-  /** Lists them, one sentence each, in the order of the realms. */
+  /** Lists the findings, one sentence each, sorted by realm. */
   public static List<String> of(SecurityDirectory directory) {
     List<String> all = new ArrayList<>();
     directory.realms().stream()
@@ -43,7 +42,7 @@ public final class Findings {
   }
 
   /**
-   * Finds what does not go together in one realm.
+   * Finds the inconsistencies in one realm.
    *
    * @param others finds a realm
    */
@@ -53,14 +52,13 @@ public final class Findings {
     return findings;
   }
 
-  /** Returns one for each finding. */
   public List<String> sentences() {
     return Collections.unmodifiableList(sentences);
   }
 
   /**
-   * Returns the names that the realm uses and that do not lead to what they should: what another
-   * realm has to be told to take all of this as it is.
+   * Returns the dangling or ambiguous names. Another realm must list them as unresolved to accept
+   * this content unchanged.
    */
   public Set<String> names() {
     return Collections.unmodifiableSet(names);

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Groups that are members of themselves by way of others. No edit makes them, but two can that were
- * made at once on different nodes.
+ * Finds cycles in group memberships. No single edit creates one, but concurrent edits on different
+ * nodes can.
  */
 public final class GroupCycles {
 
@@ -27,7 +27,7 @@ public final class GroupCycles {
         });
     boolean shrinks = !left.isEmpty();
     while (shrinks) {
-      // Whoever leads nowhere, or is reached from nowhere, is on no circle.
+      // A group without a remaining parent or member is not on a cycle.
       Set<String> reached = new TreeSet<>();
       left.forEach(name -> reached.addAll(parents(groups, name)));
       shrinks =
@@ -40,7 +40,7 @@ public final class GroupCycles {
     return left;
   }
 
-  /** Returns whether a group is another one, or a member of it. */
+  /** Returns whether {@code from} is {@code to}, or a member of it at any depth. */
   public static boolean leads(Map<String, Group> groups, String from, String to) {
     Set<String> seen = new HashSet<>(Set.of(from));
     Deque<String> open = new ArrayDeque<>(seen);

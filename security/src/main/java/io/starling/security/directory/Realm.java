@@ -33,17 +33,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A realm as it is at present.
+ * The current state of a realm.
  *
- * <p>{@link #definition}, {@link #user}, {@link #rules} and {@link #sources} are what was said of
- * the realm itself. The methods whose names begin with {@code effective}, and {@link
- * #allowsConnections} and {@link #isSecurityEnabled}, have the prototype's in it, by these rules: a
- * setting that is not made is the prototype's; a group hides the prototype's of the same name,
- * except for its limits; grants of both count; of the prototype's sources those for everybody and
- * for anonymous clients count too. Users are not inherited.
+ * <p>{@link #definition}, {@link #user}, {@link #rules} and {@link #sources} return the realm's own
+ * data. The {@code effective} methods, {@link #allowsConnections} and {@link #isSecurityEnabled}
+ * include the prototype. An unset setting is inherited. A group hides the prototype's group of the
+ * same name, except for its limits. The grants of both apply, as do the prototype's sources for all
+ * and for anonymous clients. Users are not inherited.
  *
- * <p>Threads: read by all, without locks; each answer is of its own moment. Written by {@link
- * SecurityDirectory} only.
+ * <p>Threads: lock-free reads from any thread; two reads may see different states. Written by
+ * {@link SecurityDirectory} only.
  */
 public final class Realm {
 
@@ -53,11 +52,11 @@ public final class Realm {
   private volatile Sources sources = Sources.NONE;
   private volatile long version;
 
-  /** Null until there is a user: most realms of many have none. */
+  /** Null until the first user is added, because most realms of a large set have none. */
   private volatile @Nullable Users users;
 
   /**
-   * Makes a realm that nothing belongs to.
+   * Creates an empty realm.
    *
    * @param others finds another realm
    */
@@ -67,7 +66,7 @@ public final class Realm {
   }
 
   /**
-   * Makes a realm that begins as another one is, and changes without it.
+   * Creates a copy whose changes do not affect the original.
    *
    * @param others finds another realm
    */
@@ -82,12 +81,10 @@ public final class Realm {
 
   // ---------------------------------------------------------------------------- of the realm
 
-  /** Returns its name. */
   public Uri uri() {
     return definition.uri();
   }
 
-  /** Returns what is said of the realm. */
   public RealmDefinition definition() {
     return definition;
   }
@@ -97,7 +94,6 @@ public final class Realm {
     return rules;
   }
 
-  /** Returns its sources. */
   public List<Source> sources() {
     return sources.all();
   }
@@ -109,8 +105,8 @@ public final class Realm {
   }
 
   /**
-   * Returns the user who has a name as their own or as an alias, or null. An alias that two users
-   * were given at once, on different nodes, is nobody's.
+   * Finds a user by name or alias, or returns null. An alias that two nodes have concurrently given
+   * to different users matches neither.
    */
   public @Nullable User userByNameOrAlias(String name) {
     User named = user(name);
@@ -129,15 +125,15 @@ public final class Realm {
     return usersBehind("");
   }
 
-  /** Returns the users whose names come behind a name, in order. */
+  /** Returns the users whose names sort after a name, in order. */
   public Collection<User> usersBehind(String name) {
     Users present = users;
     return present == null ? List.of() : present.behind(name);
   }
 
   /**
-   * Returns a number that is another, and greater, after each change of the realm or its prototype:
-   * what was computed from the realm after its version was read is right as long as it stays.
+   * Returns a number that rises with each change of the realm or its prototype. A value computed
+   * after reading the version stays valid until the version changes.
    */
   public long version() {
     Realm prototype = prototype();
@@ -152,16 +148,13 @@ public final class Realm {
     return uri == null ? null : others.apply(uri);
   }
 
-  /** Returns the realm that keeps the credentials of this one's users of the kind, or null. */
+  /** Returns the realm that stores the credentials of single sign-on users, or null. */
   public @Nullable Realm ssoRealm() {
     Uri uri = inherited(RealmDefinition::ssoRealmUri);
     return uri == null ? null : others.apply(uri);
   }
 
-  /**
-   * Returns the realm that has the password and keys of a user of this one, or null when it is
-   * gone.
-   */
+  /** Returns the realm that stores a user's password and keys, or null if it is missing. */
   public @Nullable Realm keeperRealm(User user) {
     if (user.ssoRealmUri() == null) {
       return this;
@@ -171,8 +164,8 @@ public final class Realm {
   }
 
   /**
-   * Returns who has the password and keys of a user of this realm: the same, or the namesake in the
-   * single sign-on realm. Null when there is none.
+   * Returns the user that has a user's password and keys: the user itself, or the user of that name
+   * in the single sign-on realm. Null if there is none.
    */
   public @Nullable User keeper(User user) {
     if (user.ssoRealmUri() == null) {
@@ -182,18 +175,13 @@ public final class Realm {
     return keeping == null ? null : keeping.user(user.username());
   }
 
-  /**
-   * Returns whether a user of this realm may log in: they are enabled, here and where their
-   * password is.
-   */
+  /** Returns whether a user is enabled both here and in the realm that stores its credentials. */
   public boolean isEnabled(User user) {
     User keeper = keeper(user);
     return user.enabled() && keeper != null && keeper.enabled();
   }
 
-  /**
-   * Returns whether the realm that this one inherits from is gone, and with it what that forbids.
-   */
+  /** Returns whether the realm's prototype is missing, and with it the inherited restrictions. */
   public boolean isOrphan() {
     return definition.prototypeUri() != null && prototype() == null;
   }
@@ -207,7 +195,7 @@ public final class Realm {
     return allowed != null ? allowed : !definition.prototype();
   }
 
-  /** Returns whether it matters who a client is. */
+  /** Returns whether clients are authenticated and authorized. */
   public boolean isSecurityEnabled() {
     Boolean enabled = inherited(RealmDefinition::securityEnabled);
     return enabled == null || enabled;
@@ -219,23 +207,23 @@ public final class Realm {
     return methods == null ? AuthMethod.USUAL : methods;
   }
 
-  /** Returns whose tokens are accepted, besides the realm's own. */
+  /** Returns the trusted token issuers, besides the realm itself. */
   public OAuth effectiveOAuth() {
     OAuth trusted = inherited(RealmDefinition::oauth);
     return trusted == null ? OAuth.NONE : trusted;
   }
 
-  /** Returns whether a session ends when the ticket does that it has logged in with. */
+  /** Returns whether a session is closed when its login ticket expires. */
   public boolean endsWithTickets() {
     return !Boolean.FALSE.equals(inherited(RealmDefinition::ticketCloseOnExpiry));
   }
 
-  /** Returns who decides on logins by some methods instead of the users, or null. */
+  /** Returns the dynamic authenticator, or null. */
   public @Nullable DynamicAuthenticator authenticator() {
     return inherited(RealmDefinition::authenticator);
   }
 
-  /** Returns who decides on what is neither granted nor denied, or null. */
+  /** Returns the dynamic authorizer for requests that are neither granted nor denied, or null. */
   public @Nullable DynamicAuthorizer authorizer() {
     return inherited(RealmDefinition::authorizer);
   }
@@ -303,7 +291,7 @@ public final class Realm {
     return definition.routing().compatibility();
   }
 
-  /** Returns what the router has to know, with the limits that count. */
+  /** Returns the router's settings for this realm, with the effective limits. */
   public RealmSettings effectiveRouting() {
     Realm prototype = prototype();
     Quotas own = definition.limits();
@@ -328,8 +316,8 @@ public final class Realm {
     return prototype == null ? own : prototype.rules.groups().get(name);
   }
 
-  /** The groups and grants that count, in one object for as long as nothing of it changes. */
-  @SuppressWarnings("ReferenceEquality") // Another object tells of a change.
+  /** Returns the effective groups and grants, as the same object until they change. */
+  @SuppressWarnings("ReferenceEquality") // A change creates a new object.
   public Rules effectiveRules() {
     Realm prototype = prototype();
     Rules own = rules;
@@ -363,7 +351,7 @@ public final class Realm {
     }
   }
 
-  /** Returns the sources that count for a user or for anonymous clients, in no order. */
+  /** Returns the sources that apply to a user or to anonymous clients, in no order. */
   public List<Source> effectiveSources(Role who) {
     Set<Role> roles = new LinkedHashSet<>(List.of(Role.ALL, who));
     List<Source> found = new ArrayList<>();
@@ -399,7 +387,7 @@ public final class Realm {
     sources = new Sources(changed);
   }
 
-  /** Puts, or with null removes, a user, and returns the one who was there. */
+  /** Puts a user, or removes it if null. Returns the previous user. */
   @Nullable User setUser(String username, @Nullable User user) {
     Users present = users;
     if (present == null) {

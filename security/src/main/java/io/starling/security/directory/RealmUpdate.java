@@ -18,14 +18,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of some objects of a realm; the others stay as they are. This is what an edit comes
- * to, what a transaction of the store is made of, and what is made of one again.
+ * A set of changes to a realm's objects. Edits produce updates, and updates are converted to and
+ * from store transactions.
  *
  * <pre>{@code
  * new RealmUpdate(realm).put(User.of("ada")).removeUser("bob").put(grant)
  * }</pre>
  *
- * <p>Threads: one until it is handed on; not to be changed from then on.
+ * <p>Threads: confined to one until it is passed on, and not modified afterwards.
  */
 public final class RealmUpdate {
 
@@ -37,12 +37,12 @@ public final class RealmUpdate {
   private final Map<Grant, Boolean> grants = new LinkedHashMap<>();
   private final Map<Source.Place, @Nullable Source> sources = new LinkedHashMap<>();
 
-  /** Makes one that changes nothing, yet. */
+  /** Creates an empty update. */
   public RealmUpdate(Uri realm) {
     this.realm = realm;
   }
 
-  /** Makes one that defines a realm, and puts all that a document has. */
+  /** Creates an update that defines a realm and puts all of its content. */
   static RealmUpdate of(RealmContent content) {
     RealmUpdate update = new RealmUpdate(content.definition().uri()).define(content.definition());
     content.groups().forEach(update::put);
@@ -52,7 +52,7 @@ public final class RealmUpdate {
     return update;
   }
 
-  /** Says otherwise what the realm is. */
+  /** Sets the realm's definition. */
   public RealmUpdate define(RealmDefinition said) {
     definition = said;
     return this;
@@ -64,7 +64,7 @@ public final class RealmUpdate {
     return this;
   }
 
-  /** Replaces the stored forms of a user's password by others of the same one. */
+  /** Puts a user with new records of the same password. */
   public RealmUpdate restate(User user) {
     restated.add(user.username());
     return put(user);
@@ -112,37 +112,36 @@ public final class RealmUpdate {
     return this;
   }
 
-  /** Returns whose objects they are. */
   public Uri realm() {
     return realm;
   }
 
-  /** Returns what the realm is now; null when that stays as it is. */
+  /** Returns the new definition; null if it is unchanged. */
   public @Nullable RealmDefinition definition() {
     return definition;
   }
 
-  /** Returns the users that are others, by name; null for those who go. */
+  /** Returns the changed users by name, with null for a removal. */
   public Map<String, @Nullable User> users() {
     return users;
   }
 
-  /** Returns whether a user's password is the same as before, whatever its stored forms are. */
+  /** Returns whether a user's new records are for the same password. */
   public boolean restates(String username) {
     return restated.contains(username);
   }
 
-  /** Returns the groups that are others, by name; null for those that go. */
+  /** Returns the changed groups by name, with null for a removal. */
   public Map<String, @Nullable Group> groups() {
     return groups;
   }
 
-  /** Returns the grants that come, with true, and those that go. */
+  /** Returns the changed grants: true if added, false if removed. */
   public Map<Grant, Boolean> grants() {
     return grants;
   }
 
-  /** Returns the sources that are others; null for those that go. */
+  /** Returns the changed sources, with null for a removal. */
   public Map<Source.Place, @Nullable Source> sources() {
     return sources;
   }
@@ -155,7 +154,7 @@ public final class RealmUpdate {
         && sources.isEmpty();
   }
 
-  /** Returns what of this is not so already. */
+  /** Returns the part of this update that differs from a realm. */
   RealmUpdate against(Realm present) {
     RealmUpdate news = new RealmUpdate(realm);
     if (definition != null && !definition.equals(present.definition())) {
@@ -200,7 +199,7 @@ public final class RealmUpdate {
     return all;
   }
 
-  /** Changes a realm, and returns what is to be told of it; all of this is news to it. */
+  /** Applies this update, which must have only real differences, and returns the change events. */
   List<Change> applyTo(Realm present) {
     List<Change> changes = new ArrayList<>();
     if (definition != null) {

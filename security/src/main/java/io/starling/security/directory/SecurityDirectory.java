@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  * Realm realm = directory.realm(Uri.of("com.example"));
  * }</pre>
  *
- * <p>An edit that would leave something unsound (a user of a group that is not there, a prototype
- * with a prototype) changes nothing and throws {@link IllegalArgumentException} with the reason.
+ * <p>An invalid edit, such as a user in a missing group or a prototype with a prototype, changes
+ * nothing and throws {@link IllegalArgumentException} with the reason.
  *
- * <p>A directory that {@linkplain #follow follows} something else, such as a store, takes what it
- * has as it is. It is edited by way of {@linkplain Following#draft drafts}.
+ * <p>A directory that {@linkplain #follow follows} a store accepts its data without validation, and
+ * is edited through {@linkplain Following#draft drafts}.
  *
  * <p>Threads: safe for all. Reads never wait; writes happen one at a time.
  */
@@ -59,7 +59,7 @@ public final class SecurityDirectory implements RealmDirectory {
   private boolean isFollowing;
   private long lastVersion;
 
-  /** Makes a directory without realms. */
+  /** Creates an empty directory. */
   public SecurityDirectory() {
     this.draft = null;
   }
@@ -105,7 +105,7 @@ public final class SecurityDirectory implements RealmDirectory {
     return realm == null ? null : realm.effectiveRouting();
   }
 
-  /** Returns a directory that begins as this one is; what is changed there changes nothing here. */
+  /** Returns a copy whose changes do not affect this directory. */
   public SecurityDirectory draft() {
     return draft(Edits.NONE);
   }
@@ -122,7 +122,7 @@ public final class SecurityDirectory implements RealmDirectory {
         .toList();
   }
 
-  /** Returns the other realms whose user of a name has password and keys in this one. */
+  /** Returns the other realms whose user of this name has its credentials in {@code keeper}. */
   public List<Realm> relyingOn(Uri keeper, String username) {
     Realm keeping = realm(keeper);
     if (keeping == null || !keeping.definition().ssoRealm()) {
@@ -144,10 +144,10 @@ public final class SecurityDirectory implements RealmDirectory {
   }
 
   /**
-   * Tells each change, in the order of the changes.
+   * Adds a listener, which gets all changes in order.
    *
-   * @param listener called on the thread of the change, which other changes wait for; it may read
-   *     this directory, and must neither write to it nor block
+   * @param listener called on the changing thread, while other changes wait; it may read this
+   *     directory, but must not write to it or block
    */
   public void onChange(Consumer<Change> listener) {
     listeners.add(listener);
@@ -156,15 +156,15 @@ public final class SecurityDirectory implements RealmDirectory {
   // ---------------------------------------------------------------------------- realms
 
   /**
-   * Adds a realm, or what is new of one that is there: its definition is replaced; users, groups,
-   * grants and sources are added, or replaced where they have the same name.
+   * Adds a realm, or merges into an existing one. The definition is replaced. Users, groups, grants
+   * and sources are added, replacing those of the same name.
    */
   public synchronized void merge(RealmContent content) {
     editRules.check(content);
     edit(RealmUpdate.of(content));
   }
 
-  /** Replaces what is said of a realm that is there. */
+  /** Replaces a realm's definition. */
   public void define(RealmDefinition definition) {
     merge(RealmContent.empty(definition));
   }
@@ -191,8 +191,8 @@ public final class SecurityDirectory implements RealmDirectory {
   }
 
   /**
-   * Replaces the stored forms of a user's password by others of the same password, unless they are
-   * others than expected by now. What the user has got by the password stays.
+   * Replaces a user's password records with new ones for the same password, unless they differ from
+   * {@code expected}. Sessions and tickets from that password stay valid.
    *
    * @return whether they were replaced
    */
@@ -208,9 +208,9 @@ public final class SecurityDirectory implements RealmDirectory {
   }
 
   /**
-   * Removes a user with the grants and sources that are theirs alone.
+   * Removes a user with its grants and sources.
    *
-   * @return whether the user was there
+   * @return whether the user existed
    */
   public synchronized boolean removeUser(Uri realm, String username) {
     boolean isThere = existing(realm).user(username) != null;
@@ -218,7 +218,7 @@ public final class SecurityDirectory implements RealmDirectory {
     return isThere;
   }
 
-  /** Removes several users at once: what is theirs alone is looked for once only. */
+  /** Removes several users, with one scan for their grants and sources. */
   public synchronized void removeUsers(Uri realm, Collection<String> usernames) {
     Realm in = existing(realm);
     RealmUpdate update = new RealmUpdate(realm);
@@ -250,7 +250,7 @@ public final class SecurityDirectory implements RealmDirectory {
     return isThere;
   }
 
-  /** Removes several groups at once: their members are looked for once only. */
+  /** Removes several groups, with one scan for their members. */
   public synchronized void removeGroups(Uri realm, Collection<String> names) {
     Realm in = existing(realm);
     Realm prototype = in.prototype();
@@ -309,7 +309,7 @@ public final class SecurityDirectory implements RealmDirectory {
 
   // ---------------------------------------------------------------------------- changes
 
-  /** Changes what an administrator wants to have changed, which was found to be sound. */
+  /** Applies an administrator's validated edit. */
   private void edit(RealmUpdate update) {
     checkEditable();
     Realm present = realm(update.realm());
@@ -331,7 +331,7 @@ public final class SecurityDirectory implements RealmDirectory {
     RealmDefinition definition = update.definition();
     RealmUpdate news = present == null ? update : update.against(present);
     if (news.isEmpty() || (present == null && definition == null)) {
-      return; // Of a realm whose definition has not come yet, or is gone, nothing counts.
+      return; // Updates are ignored for a realm whose definition has not arrived, or is gone.
     }
     if (draft != null) {
       draft.edits().updated(news);
@@ -367,17 +367,14 @@ public final class SecurityDirectory implements RealmDirectory {
 
   // ---------------------------------------------------------------------------- following
 
-  /**
-   * Lets this directory follow something that outlives it. From now on it changes only by what is
-   * returned.
-   */
+  /** Makes this directory follow a store. From now on, only the returned handle can change it. */
   public synchronized Following follow() {
     isFollowing = true;
     return new Following(this);
   }
 
   /**
-   * The hand that leads a directory.
+   * The write handle of a directory that follows a store.
    *
    * <p>Threads: safe for all.
    */
@@ -389,10 +386,7 @@ public final class SecurityDirectory implements RealmDirectory {
       this.directory = directory;
     }
 
-    /**
-     * Takes what has become of objects, whether it is sound or not: what names something that is
-     * not there counts for nothing.
-     */
+    /** Applies an update without validation. References to missing objects have no effect. */
     public void take(RealmUpdate update) {
       directory.take(update);
     }
@@ -402,15 +396,15 @@ public final class SecurityDirectory implements RealmDirectory {
       directory.names = source;
     }
 
-    /** Takes that there is no such realm. */
+    /** Removes a realm. */
     public void drop(Uri realm) {
       directory.drop(realm);
     }
 
     /**
-     * Returns a directory that begins as this one is and is edited for itself.
+     * Returns an editable copy of the directory.
      *
-     * @param edits is told of all that is changed in it
+     * @param edits receives the copy's changes
      */
     public SecurityDirectory draft(Edits edits) {
       return directory.draft(edits);

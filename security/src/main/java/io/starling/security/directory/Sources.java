@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The sources of a realm, found by whom they speak of: each login asks for those of one user, and
- * each user may have some.
+ * The sources of a realm, indexed by role, because each user can have some and each login looks
+ * them up.
  *
  * <p>Threads: immutable.
  */
@@ -30,7 +30,7 @@ final class Sources {
     return all;
   }
 
-  /** Returns those that speak of exactly this role. */
+  /** Returns the sources of exactly this role. */
   List<Source> of(Role role) {
     return byRole.getOrDefault(role, List.of());
   }

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users of a realm, found by name, alias and key. They may lie over those of another realm, of
- * which they hide the ones that were changed.
+ * The users of a realm, indexed by name, alias and key. An instance can overlay another one, whose
+ * changed users it hides.
  *
  * <p>Threads: read by all, written by one at a time.
  */
@@ -27,9 +27,9 @@ final class Users {
   private final Map<String, Set<String>> namesByKey = new ConcurrentHashMap<>();
 
   /**
-   * Makes them.
+   * Creates an index.
    *
-   * @param under those that are there already; null for none
+   * @param under the users to overlay; null for none
    */
   Users(@Nullable Users under) {
     this.under = under;
@@ -40,13 +40,13 @@ final class Users {
     return own != null || under == null || hidden.contains(username) ? own : under.get(username);
   }
 
-  /** Returns who has an alias; null also when several have it, since it names nobody then. */
+  /** Returns the user with an alias; null if there is none, or several. */
   @Nullable User byAlias(String alias) {
     Set<String> names = names(users -> users.namesByAlias, alias);
     return names.size() == 1 ? get(names.iterator().next()) : null;
   }
 
-  /** Returns who has a key; of several the first by name. */
+  /** Returns the user with a key; the first by name if there are several. */
   @Nullable User byKey(String publicKeyHex) {
     Set<String> names = names(users -> users.namesByKey, publicKeyHex);
     return names.isEmpty() ? null : get(Collections.min(names));
@@ -63,7 +63,7 @@ final class Users {
     return all;
   }
 
-  /** Returns those whose names come behind a name, in order. */
+  /** Returns the users whose names sort after a name, in order. */
   Collection<User> behind(String name) {
     if (under == null) {
       return Collections.unmodifiableCollection(byName.tailMap(name, false).values());
@@ -75,7 +75,7 @@ final class Users {
     return Collections.unmodifiableCollection(all.values());
   }
 
-  /** Puts, or with null removes, a user, and returns the one who was there. */
+  /** Puts a user, or removes it if null. Returns the previous user. */
   @Nullable User set(String username, @Nullable User user) {
     User before = get(username);
     User own = user == null ? byName.remove(username) : byName.put(username, user);

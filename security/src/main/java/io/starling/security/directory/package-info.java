@@ -1,6 +1,6 @@
 /**
- * The realms of this node with what belongs to them, in memory: read by everybody without locks,
- * written one change at a time.
+ * This node's realms and their content, in memory. Reads are lock-free, and writes happen one at a
+ * time.
  *
  * <p>Start here: {@link io.starling.security.directory.SecurityDirectory}, {@link
  * io.starling.security.directory.Realm}.

@@ -4,34 +4,34 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** How a client can prove who it is; the names are those of {@code authmethods} in HELLO. */
+/** The authentication methods, named as in {@code authmethods} of HELLO. */
 public enum AuthMethod {
-  /** Not at all: a random identity and the role {@code anonymous}. */
+  /** No proof: a random identity and the role {@code anonymous}. */
   ANONYMOUS,
-  /** Not at all: the client is believed to be the user that it names. */
+  /** No proof: the client's authid is believed. */
   TRUST,
-  /** The password as it is. */
+  /** The plain password. */
   PASSWORD,
-  /** The password as it is, under the name that more client libraries know. */
+  /** A ticket, or the plain password under a method name that more client libraries know. */
   TICKET,
   /** WAMP, "Challenge Response Authentication". */
   WAMPCRA,
   /** WAMP, "Salted Challenge Response Authentication Mechanism". */
   WAMP_SCRAM,
-  /** What Autobahn and Crossbar.io call SCRAM: another exchange, with another stored form. */
+  /** The SCRAM of Autobahn and Crossbar.io, with its own exchange and password record. */
   SCRAM,
   /** WAMP, "Cryptosign-based Authentication": an Ed25519 key. */
   CRYPTOSIGN,
-  /** A signed token of the realm's own, or of an issuer that the realm trusts. */
+  /** A token signed by the realm, or by an issuer that the realm trusts. */
   OAUTH2,
-  /** The certificate of the client's end of TLS. */
+  /** A TLS client certificate. */
   TLS,
   /** A login cookie: from a login at an OpenID provider, or from an earlier WAMP login. */
   COOKIE,
   /** Bondy's name for OpenID logins. Clients never use it, but its sources limit these logins. */
   OIDCRP;
 
-  /** The methods of a realm that does not name any; Bondy's. */
+  /** A realm's default methods, as in Bondy. */
   public static final List<AuthMethod> USUAL = List.of(ANONYMOUS, PASSWORD, WAMPCRA, TICKET);
 
   private final String wireName =

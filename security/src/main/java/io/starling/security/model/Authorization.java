@@ -17,7 +17,6 @@ public record Authorization(
   /** Leaves everything to the prototype. */
   public static final Authorization INHERITED = new Authorization(null, null, null);
 
-  /** Copies its arguments. */
   public Authorization {
     authorizers = authorizers == null ? null : List.copyOf(authorizers);
   }

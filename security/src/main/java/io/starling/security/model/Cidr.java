@@ -37,9 +37,9 @@ public record Cidr(InetAddress address, int prefixLength) {
   }
 
   /**
-   * Reads the written form.
+   * Parses a block.
    *
-   * @throws IllegalArgumentException when {@code text} is something else
+   * @throws IllegalArgumentException if {@code text} is not a valid block
    */
   public static Cidr parse(String text) {
     Matcher matcher = FORM.matcher(text);
@@ -53,9 +53,9 @@ public record Cidr(InetAddress address, int prefixLength) {
   }
 
   /**
-   * Reads the written form and takes any address of the block for the first one.
+   * Parses a block, and clears the host bits of its address.
    *
-   * @throws IllegalArgumentException when {@code text} is something else
+   * @throws IllegalArgumentException if {@code text} is not a valid block
    */
   public static Cidr parseMasked(String text) {
     Matcher matcher = FORM.matcher(text);
@@ -69,9 +69,9 @@ public record Cidr(InetAddress address, int prefixLength) {
   }
 
   /**
-   * Reads one address: all four numbers of an IPv4 address, or an IPv6 address.
+   * Parses an IPv6 address, or an IPv4 address with all four numbers.
    *
-   * @throws IllegalArgumentException when {@code text} is something else
+   * @throws IllegalArgumentException if {@code text} is neither
    */
   public static InetAddress address(String text) {
     if (!ADDRESS.matcher(text).matches()) {

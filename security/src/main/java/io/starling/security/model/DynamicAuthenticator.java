@@ -6,20 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A procedure of a client that decides who may log in to a realm, and as whom.
+ * An application's procedure that decides who may log in to a realm, and as whom.
  *
  * @param procedure is called with the realm, the authid and details
  * @param realm where it is registered; null for the realm itself
- * @param methods for which it is asked instead of the realm's users: some of {@link #ALL_METHODS}
- * @param timeout how long it may take
+ * @param methods those it checks instead of the realm's users; a subset of {@link #ALL_METHODS}
+ * @param timeout the time limit of a call
  */
 public record DynamicAuthenticator(
     Uri procedure, @Nullable Uri realm, List<AuthMethod> methods, Duration timeout) {
 
-  /** Those by default, which show a secret that can be handed on. */
+  /** The default methods, whose plain secret can be passed to the procedure. */
   public static final List<AuthMethod> METHODS = List.of(AuthMethod.TICKET, AuthMethod.PASSWORD);
 
-  /** Those that can be left to a procedure. */
+  /** The methods that a procedure can check. */
   public static final List<AuthMethod> ALL_METHODS =
       List.of(
           AuthMethod.ANONYMOUS,
@@ -31,10 +31,9 @@ public record DynamicAuthenticator(
           AuthMethod.CRYPTOSIGN,
           AuthMethod.TLS);
 
-  /** How long it may take by default. */
+  /** The default timeout. */
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** Copies its arguments. */
   public DynamicAuthenticator {
     methods = List.copyOf(methods);
   }

@@ -9,12 +9,11 @@ import java.util.Set;
  * Permissions that a role has, or is denied, on resources. {@link GrantPrecedence} decides between
  * a grant and a denial.
  *
- * @param role whom it speaks of
+ * @param role whom it applies to
  * @param resource on which URIs
  * @param effect whether it allows or denies
- * @param permissions names of actions; at least one. {@code wamp.call}, {@code wamp.register},
- *     {@code wamp.publish} and {@code wamp.subscribe} are asked by the router; any other URI is an
- *     application's own permission
+ * @param permissions at least one. The router checks {@code wamp.call}, {@code wamp.register},
+ *     {@code wamp.publish} and {@code wamp.subscribe}; applications can define their own
  */
 public record Grant(Role role, Resource resource, Effect effect, Set<String> permissions) {
 
@@ -32,7 +31,7 @@ public record Grant(Role role, Resource resource, Effect effect, Set<String> per
     }
   }
 
-  /** Returns what is left without some permissions, if anything is. */
+  /** Returns this grant without some permissions; empty if none remain. */
   public Optional<Grant> without(Set<String> revoked) {
     Set<String> rest = new HashSet<>(permissions);
     rest.removeAll(revoked);

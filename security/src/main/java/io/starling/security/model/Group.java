@@ -12,11 +12,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of users, which may itself be a member of other groups and so have their grants too.
+ * A set of users. A group can be a member of other groups, and inherits their grants.
  *
  * @param name unique among the groups of the realm
  * @param groups the groups that this one is a member of; without cycles
- * @param meta what people keep with it; the router does not read it
+ * @param meta free-form data, which the router does not read
  * @param limits the limits of its members, which override the realm's
  */
 public record Group(String name, Set<String> groups, Map<String, Object> meta, Quotas limits) {
@@ -24,7 +24,6 @@ public record Group(String name, Set<String> groups, Map<String, Object> meta, Q
   /** The group that sets the limits of anonymous sessions. It has no members and no parents. */
   public static final String ANONYMOUS = Role.ANONYMOUS.toString();
 
-  /** Copies its arguments. */
   public Group {
     groups = Copies.ofSet(groups);
     meta = Copies.ofMap(meta);
@@ -40,7 +39,7 @@ public record Group(String name, Set<String> groups, Map<String, Object> meta, Q
     return new Group(name, parents, meta, limits);
   }
 
-  /** Returns a realm's group with those limits of this prototype's group that it does not set. */
+  /** Returns a realm's own group, with its unset limits taken from this prototype group. */
   public Group hiddenBy(Group own) {
     return new Group(own.name, own.groups, own.meta, own.limits.over(limits));
   }

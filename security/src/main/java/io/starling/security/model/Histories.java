@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What tells one history of a realm from another: how it matches, and its topic or pattern. */
+/** Names a realm's histories by their match policy and their topic or pattern. */
 public final class Histories {
 
   private Histories() {}

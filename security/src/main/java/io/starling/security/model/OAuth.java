@@ -3,17 +3,16 @@ package io.starling.security.model;
 import java.util.List;
 
 /**
- * Whose tokens a realm accepts, besides its own.
+ * The token issuers that a realm trusts, besides itself.
  *
- * @param issuers none twice
- * @param closeOnExpiry whether a session ends when the token does that it has logged in with
+ * @param issuers without duplicates
+ * @param closeOnExpiry whether a session is closed when its login token expires
  */
 public record OAuth(List<OAuthIssuer> issuers, boolean closeOnExpiry) {
 
-  /** Nobody's; what sessions have logged in with ends them. */
+  /** No issuers. Sessions close when their tokens expire. */
   public static final OAuth NONE = new OAuth(List.of(), true);
 
-  /** Copies its arguments. */
   public OAuth {
     issuers = List.copyOf(issuers);
   }

@@ -8,16 +8,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody whose tokens a realm accepts, such as an OpenID provider.
+ * A token issuer that a realm trusts, such as an OpenID provider.
  *
- * @param name what its tokens have as issuer ({@code iss}), to the letter
+ * @param name the exact {@code iss} of its tokens
  * @param keys where its public keys are
  * @param audiences tokens must be meant for one of these ({@code aud})
  * @param authidClaim the claim that names the user
- * @param groupsClaim the claim that lists what {@code groups} has the names of, or null
- * @param groups from the texts in that claim to groups of the realm
- * @param algorithms the algorithms that signatures may be made by, fewer or all that are possible
- * @param requiredClaims claims that a token must have with these values, or among others in a list
+ * @param groupsClaim the claim that lists the user's groups, or null
+ * @param groups maps the values of that claim to groups of the realm
+ * @param algorithms the allowed signature algorithms
+ * @param requiredClaims values that a token's claims must equal or, if they are lists, contain
  * @param audienceClaim the claim that has the audience
  * @param agentScopes the scopes that agents are told to request
  */
@@ -39,21 +39,20 @@ public record OAuthIssuer(
   /** Where public keys are. */
   public sealed interface Keys {
 
-    /** At the address that the issuer's own metadata tell. */
+    /** At the URL in the issuer's metadata. */
     record Discovered() implements Keys {}
 
-    /** At an address. */
+    /** At a configured URL. */
     record At(URI address) implements Keys {}
 
     /**
-     * Here.
+     * Inline.
      *
      * @param json a JSON web key set (RFC 7517)
      */
     record Written(String json) implements Keys {}
   }
 
-  /** Copies its arguments. */
   public OAuthIssuer {
     audiences = Copies.ofSet(audiences);
     groups = Copies.ofMap(groups);

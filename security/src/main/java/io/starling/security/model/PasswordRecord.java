@@ -1,8 +1,8 @@
 package io.starling.security.model;
 
 /**
- * A stored form of a password, from which the password can only be guessed. Never shows what it
- * holds in {@code toString}.
+ * A password hash, from which the password can only be guessed. {@code toString} never shows its
+ * secrets.
  */
 public sealed interface PasswordRecord {
 
@@ -15,20 +15,18 @@ public sealed interface PasswordRecord {
   Kdf kdf();
 
   /**
-   * The form that {@code wampcra} needs. Who has it can log in with that method, as with the
-   * password itself.
+   * The record for {@code wampcra}. With that method, it is as good as the password.
    *
    * @param kdf the cost
    * @param keyLength bytes of the derived key, usually 32
-   * @param salt a text, whose UTF-8 bytes are the salt; empty for none
-   * @param saltedPassword the derived key as Base64 text; the secret itself without a salt
+   * @param salt a string whose UTF-8 bytes are the salt; empty for none
+   * @param saltedPassword the derived key in Base64, or the plain secret if there is no salt
    */
   record Cra(Kdf.Pbkdf2 kdf, int keyLength, String salt, String saltedPassword)
       implements PasswordRecord {
 
     /**
-     * Returns a secret as it is, for clients that cannot derive a key. It serves only {@code
-     * wampcra}.
+     * Wraps a plain secret, for clients that cannot derive a key. It serves only {@code wampcra}.
      */
     public static Cra unsalted(String secret) {
       return new Cra(new Kdf.Pbkdf2(1), 1, "", secret);
@@ -46,7 +44,7 @@ public sealed interface PasswordRecord {
   }
 
   /**
-   * The form that {@code wamp-scram} needs (RFC 5802, section 3). Who has it cannot log in with it.
+   * The record for {@code wamp-scram} (RFC 5802, section 3). It is not enough to log in.
    *
    * @param kdf the function and its cost
    * @param salt Base64 of the salt, usually 16 bytes
@@ -62,9 +60,8 @@ public sealed interface PasswordRecord {
   }
 
   /**
-   * The form that Autobahn's {@code scram} needs. Its keys come from the text of the derived key,
-   * in Base64 without padding, so that it is of no use for {@code wamp-scram}, nor the other way
-   * round.
+   * The record for Autobahn's {@code scram}. Its keys come from the unpadded Base64 string of the
+   * derived key, so it is not interchangeable with a {@code wamp-scram} record.
    *
    * @param kdf the cost
    * @param salt Base64 of the salt, usually 16 bytes

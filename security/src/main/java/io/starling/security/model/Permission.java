@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The names of the permissions that the router asks for. */
+/** The names of the permissions that the router checks. */
 public final class Permission {
 
   /** To call a procedure, the router's own included. */
@@ -22,10 +22,10 @@ public final class Permission {
   /** To subscribe to a topic or a pattern, those of the router's own events included. */
   public static final String SUBSCRIBE = "wamp.subscribe";
 
-  /** To issue a ticket; asked on {@link #TICKET_SCOPE} and the ticket's scope. */
+  /** To issue a ticket; checked on {@link #TICKET_SCOPE} plus the ticket's scope. */
   public static final String ISSUE = "starling.issue";
 
-  /** What the resources of {@link #ISSUE} begin with. */
+  /** The prefix of the resources of {@link #ISSUE}. */
   public static final String TICKET_SCOPE = "starling.ticket.scope.";
 
   /** {@link #ISSUE}, as Bondy calls it. */
@@ -34,7 +34,7 @@ public final class Permission {
   /** {@link #TICKET_SCOPE}, as Bondy calls it. */
   public static final String BONDY_TICKET_SCOPE = "bondy.ticket.scope.";
 
-  /** Those that are asked for, and those that Bondy has and nobody asks for here. */
+  /** The permissions that are checked, and Bondy's that are accepted but unused. */
   private static final List<String> KNOWN =
       List.of(
           CALL,
@@ -58,9 +58,8 @@ public final class Permission {
   private Permission() {}
 
   /**
-   * Tells what is wrong with a permission that nobody asks for, though it looks like one that is
-   * asked for: {@code call}, {@code wamp.cal}. Null for all others; applications may have their
-   * own.
+   * Returns an error message for a likely typo, such as {@code call} or {@code wamp.cal}. Returns
+   * null for other names, because applications can define their own.
    */
   public static @Nullable String mistake(String permission) {
     if (KNOWN.contains(permission)) {

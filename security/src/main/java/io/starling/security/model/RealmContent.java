@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A realm with all that belongs to it, as a document describes it.
+ * A realm with all its content, as a document describes it.
  *
- * @param users none twice
- * @param groups none twice
- * @param unresolved the names that all of this may use though they lead to nothing, or to several:
- *     changes that were made on two nodes at once have left them behind
+ * @param users without duplicates
+ * @param groups without duplicates
+ * @param unresolved names that may be dangling or ambiguous, because concurrent changes on two
+ *     nodes have left them so
  */
 public record RealmContent(
     RealmDefinition definition,
@@ -20,7 +20,7 @@ public record RealmContent(
     List<Grant> grants,
     Set<String> unresolved) {
 
-  /** A realm whose names all lead somewhere. */
+  /** Creates content without unresolved names. */
   public RealmContent(
       RealmDefinition definition,
       List<User> users,
@@ -30,7 +30,6 @@ public record RealmContent(
     this(definition, users, groups, sources, grants, Set.of());
   }
 
-  /** Copies its arguments. */
   public RealmContent {
     users = List.copyOf(users);
     groups = List.copyOf(groups);
@@ -39,7 +38,7 @@ public record RealmContent(
     unresolved = Copies.ofSet(unresolved);
   }
 
-  /** Returns the same, which may use some more names. */
+  /** Returns this content with other unresolved names. */
   public RealmContent withUnresolved(Set<String> names) {
     return new RealmContent(definition, users, groups, sources, grants, names);
   }
@@ -49,7 +48,6 @@ public record RealmContent(
     return new RealmContent(definition, others, groups, sources, grants, unresolved);
   }
 
-  /** Returns a realm that nothing belongs to. */
   public static RealmContent empty(RealmDefinition definition) {
     return new RealmContent(definition, List.of(), List.of(), List.of(), List.of());
   }

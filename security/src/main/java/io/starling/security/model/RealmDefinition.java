@@ -13,27 +13,26 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said of a realm itself. What may be null is inherited from the realm's prototype, and
- * without one has a default: {@link io.starling.security.directory.Realm} knows the effective
- * values.
+ * A realm's own settings. A null setting is inherited from the prototype, or else has a default:
+ * {@link io.starling.security.directory.Realm} has the effective values.
  *
- * @param uri its name, unique
- * @param description a text for people
- * @param prototype whether it only exists so that other realms inherit from it; it has no prototype
- *     itself, and nobody can join it unless it says otherwise
+ * @param uri its unique name
+ * @param description free text
+ * @param prototype whether it exists for other realms to inherit from; a prototype has no prototype
+ *     itself, and accepts no connections by default
  * @param prototypeUri the realm it inherits from, or null
- * @param ssoRealm whether its users are those of other realms too
+ * @param ssoRealm whether it stores the credentials of other realms' users
  * @param ssoRealmUri the realm that keeps the credentials of its users, or null
  * @param allowConnections whether clients may join
  * @param authmethods the methods that clients may use, if a source admits them too
- * @param securityEnabled whether clients log in and may do only what they are granted; otherwise
- *     everybody is anonymous and may do everything
- * @param routing what else the router has to know
- * @param limits what is said of limits; what is not is inherited, from the node at last
- * @param oauth whose tokens are accepted
- * @param ticketCloseOnExpiry whether a session ends when the ticket does that it has logged in with
- * @param authenticator who decides on logins by some methods instead, or null
- * @param authorizer who decides on what is neither granted nor denied, or null
+ * @param securityEnabled whether clients log in and need grants; otherwise all are anonymous and
+ *     may do everything
+ * @param routing the router's other settings
+ * @param limits unset limits come from the prototype, and then from the node
+ * @param oauth the trusted token issuers
+ * @param ticketCloseOnExpiry whether a session is closed when its login ticket expires
+ * @param authenticator the dynamic authenticator, or null
+ * @param authorizer decides requests that are neither granted nor denied, or null
  * @param authorization the precedence of grants, and the authorizers of single roles
  */
 public record RealmDefinition(
@@ -54,7 +53,7 @@ public record RealmDefinition(
     @Nullable DynamicAuthorizer authorizer,
     Authorization authorization) {
 
-  /** A realm that leaves limits, tokens and procedures that decide to its prototype. */
+  /** Creates a realm that inherits its limits, token settings, authenticator and authorizers. */
   public RealmDefinition(
       Uri uri,
       String description,
@@ -85,12 +84,11 @@ public record RealmDefinition(
         Authorization.INHERITED);
   }
 
-  /** Copies its arguments. */
   public RealmDefinition {
     authmethods = authmethods == null ? null : List.copyOf(authmethods);
   }
 
-  /** Returns a realm of which nothing is said but its name. */
+  /** Returns a realm with default settings. */
   public static RealmDefinition of(Uri uri) {
     return new RealmDefinition(
         uri, "", false, null, false, null, null, null, null, RealmSettings.lenient(uri));
@@ -192,7 +190,7 @@ public record RealmDefinition(
         copy.authorization);
   }
 
-  /** What can be said otherwise of a realm that is there. */
+  /** A mutable copy of the settings that can change. */
   private static final class Copy {
 
     @Nullable Uri prototypeUri;

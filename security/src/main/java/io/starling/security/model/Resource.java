@@ -4,18 +4,18 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 
 /**
- * The URIs that a grant speaks of.
+ * The URIs that a grant applies to.
  *
- * @param uri a URI for {@link MatchPolicy#EXACT}; the beginning of URIs for {@link
- *     MatchPolicy#PREFIX}, where the empty one means all; for {@link MatchPolicy#WILDCARD} a
- *     pattern whose empty components match any; a topic filter for {@link MatchPolicy#FILTER}
+ * @param uri a URI for {@link MatchPolicy#EXACT}; a prefix, empty for all URIs, for {@link
+ *     MatchPolicy#PREFIX}; a pattern whose empty components match any for {@link
+ *     MatchPolicy#WILDCARD}; a topic filter for {@link MatchPolicy#FILTER}
  */
 public record Resource(Uri uri, MatchPolicy match) {
 
   /** All URIs. */
   public static final Resource ANY = new Resource(Uri.of(""), MatchPolicy.PREFIX);
 
-  /** Refuses what no URI can match ({@link IllegalArgumentException}). */
+  /** Throws {@link IllegalArgumentException} if no URI can match. */
   public Resource {
     if (!uri.isValid(match.rule(false))) {
       throw new IllegalArgumentException("no URI matches " + match.wireName() + " \"" + uri + "\"");

@@ -3,7 +3,7 @@ package io.starling.security.model;
 import java.util.Set;
 
 /**
- * Whom a grant or a source speaks of.
+ * Whom a grant or a source applies to.
  *
  * <p>Names of users and groups are case-sensitive and may not be one of {@link #RESERVED}, so that
  * the text of each role stays unambiguous.
@@ -13,7 +13,7 @@ public sealed interface Role {
   /** Everybody, anonymous sessions included. */
   Role ALL = new All();
 
-  /** The sessions that nobody vouched for. */
+  /** Unauthenticated sessions. */
   Role ANONYMOUS = new Anonymous();
 
   /** Names that no user and no group can have. */
@@ -43,7 +43,7 @@ public sealed interface Role {
     }
   }
 
-  /** The members of a group, also of groups that are members of it. */
+  /** The direct and indirect members of a group. */
   record OfGroup(String name) implements Role {
     @Override
     public String toString() {

@@ -6,7 +6,6 @@ import java.util.List;
 /** A dynamic authorizer that is asked only about sessions with one of some roles. */
 public record RoleAuthorizer(List<Role> roles, DynamicAuthorizer authorizer) {
 
-  /** Copies its arguments. */
   public RoleAuthorizer {
     roles = List.copyOf(roles);
   }

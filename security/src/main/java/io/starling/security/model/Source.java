@@ -6,13 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits a method to those who come from some addresses. Without a source that fits, nobody gets
- * into a realm.
+ * Allows an authentication method from some addresses. A client needs a matching source to join a
+ * realm.
  *
- * @param who whom it speaks of: everybody, anonymous clients or one user
- * @param network the addresses; null for all. A block of IPv4 addresses has no IPv6 address in it
+ * @param who whom it applies to: all clients, anonymous clients or one user
+ * @param network the addresses; null for all. An IPv4 block contains no IPv6 address
  * @param method the method that it admits
- * @param meta what people keep with it; the router does not read it
+ * @param meta free-form data, which the router does not read
  * @param login the listener that it is restricted to; null for all listeners
  */
 public record Source(
@@ -27,23 +27,19 @@ public record Source(
     this(who, network, method, meta, null);
   }
 
-  /** Copies its arguments. */
   public Source {
     meta = Copies.ofMap(meta);
   }
 
-  /** What makes it this source and no other: of two with the same the later counts. */
+  /** A source's identity. A later source with the same identity replaces the earlier one. */
   public record Place(
       Role who, @Nullable Cidr network, AuthMethod method, @Nullable String endpoint) {}
 
-  /** Whom and which addresses and method it speaks of. */
   public Place place() {
     return new Place(who, network, method, login == null ? null : login.endpoint());
   }
 
-  /**
-   * Returns whom it admits as documents write it: a user's name, {@code all} or {@code anonymous}.
-   */
+  /** Returns its role as written in documents: a username, {@code all} or {@code anonymous}. */
   public String username() {
     return who instanceof Role.OfUser(String name) ? name : who.toString();
   }
@@ -68,14 +64,12 @@ public record Source(
     return method == AuthMethod.TLS && role() != null && authenticator() == null;
   }
 
-  /** Returns whether it speaks of an address. */
+  /** Returns whether its network contains an address. */
   public boolean covers(InetAddress address) {
     return network == null || network.contains(address);
   }
 
-  /**
-   * Returns the number of leading bits that its addresses share: the more, the more exact it is.
-   */
+  /** Returns its network's prefix length, or -1 for all addresses. */
   public int exactness() {
     return network == null ? -1 : network.prefixLength();
   }
