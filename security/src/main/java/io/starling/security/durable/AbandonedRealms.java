@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * would admit everyone, although no file shows it. A secured realm stays open, so that a wrong file
  * cannot stop production.
  *
- * <p>A shared note records each removal, so that it has its effect only once. The note lies beside
- * the realm, and so also protects a later realm of the same name.
+ * <p>A shared note records each removal, so that it has its effect only once. The note is stored
+ * outside the realm, and so also protects a later realm of the same name.
  */
 final class AbandonedRealms {
 

@@ -43,7 +43,7 @@ final class BuiltQuota implements BuiltMemory {
     }
   }
 
-  /** With a third more, whatever this node has accepted loads again, in any order. */
+  /** Uses a pool that is a third larger, so that all accepted documents load again in any order. */
   @Override
   public long roomForStored(Uri realm) {
     return room(realm, pool.size() / 3 * 4);

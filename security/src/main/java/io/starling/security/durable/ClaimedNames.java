@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The names that the configuration gives to the users of a realm. Others may have got them at run
- * time: an alias goes over to the declared user, and a user keeps the name that is their own.
+ * Resolves conflicts between the names of configured users and names assigned at run time. A
+ * configured user takes over another user's alias, but never another user's username.
  */
 final class ClaimedNames {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClaimedNames.class);
 
-  /** Names and aliases of declared users, and whose they are. */
+  /** Maps each declared name and alias to its username. */
   private final Map<String, String> owners = new HashMap<>();
 
   ClaimedNames(List<User> declared) {
@@ -30,7 +30,7 @@ final class ClaimedNames {
     }
   }
 
-  /** Takes the aliases from other users that are declared to be somebody's names. */
+  /** Removes the declared names from the aliases of other users. */
   void takeFromOthers(SecurityDirectory draft, Uri realm) {
     Realm in = draft.realm(realm);
     for (User user : in == null ? List.<User>of() : List.copyOf(in.users())) {

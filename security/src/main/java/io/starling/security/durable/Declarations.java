@@ -39,27 +39,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lays what the configuration declares over what is kept. Only the edit of a configuration changes
- * anything.
+ * Applies the configured realms to the store. Only an edit of the configuration changes anything.
  *
- * <p>An object is edited when it is written otherwise than this node laid it last, and otherwise
- * than the last edit of any node had it; or when it is written for the first time, or no more. So
- * each node notes for itself what it has laid, and all share the last edit of each object. These
- * notes lie beside the realms: they outlive the object, its realm, and what nodes remember of
- * removals. A node with an empty disk cannot tell whether its configuration is older than what the
- * others have. It adds what is not there and nobody has declared yet, and changes nothing else.
+ * <p>An object counts as edited if it differs both from what this node last applied and from the
+ * last edit on any node, or if it was added or removed. Each node therefore keeps private notes of
+ * what it has applied, and all nodes share a note of each object's last edit. Notes are stored
+ * outside the realms, so they outlive the object, its realm and their tombstones. A node with an
+ * empty disk cannot know whether its configuration is older than the cluster's. It only adds
+ * missing objects that no node has declared yet.
  *
  * <p>A node that declares {@link ProvisionalObjects} shares no note before they are confirmed. Its
- * objects may lose to the cluster's, and the other nodes would then skip an edit that never held.
+ * objects may lose to the cluster's, and the other nodes would then skip an edit that never
+ * applied.
  */
 final class Declarations {
 
   private static final Logger LOG = LoggerFactory.getLogger(Declarations.class);
 
-  /** What goes into one transaction, where each object stands three times. */
+  /** The object bytes per transaction, which writes each object three times. */
   private static final long CHUNK_BYTES = 2 << 20;
 
-  /** What a note takes besides its value. */
+  /** The overhead of a note, besides its value. */
   private static final long NOTE_BYTES = 200;
 
   private final DurableDirectory durable;
@@ -85,7 +85,7 @@ final class Declarations {
                 .anyMatch(realm -> !ProvisionalObjects.isProvisional(store, realm.uri()));
   }
 
-  /** Returns the realms that were declared once, and are not among these. */
+  /** Returns the realms that were once declared, but are not among these. */
   List<Uri> abandoned(Collection<RealmContent> realms, SecurityDirectory directory) {
     Set<String> present = urisOf(realms);
     return directory.realms().stream()
@@ -126,7 +126,7 @@ final class Declarations {
         .collect(Collectors.toSet());
   }
 
-  /** Applies all, so many small realms at once as go into a transaction. */
+  /** Applies all realms, and batches small ones into transactions. */
   void apply(Collection<RealmContent> realms) {
     if (isFirst && !realms.isEmpty()) {
       note(proposal -> proposal.put(PastDeclarations.UNFINISHED, PastDeclarations.GONE));
@@ -162,7 +162,7 @@ final class Declarations {
     applyTogether(some);
   }
 
-  /** Realms that are declared no more stay, and are told. */
+  /** Deletes this node's notes of realms that are no longer declared. The realms stay. */
   private void forgetOthers(Collection<RealmContent> realms) {
     Set<String> present = urisOf(realms);
     for (String realm : PastDeclarations.realms(store.view())) {
@@ -180,7 +180,7 @@ final class Declarations {
     }
   }
 
-  /** One realm alone may be too large for a transaction, and has several then. */
+  /** A single realm may be large, and so can use several transactions. */
   private void applyTogether(List<DeclaredRealm> realms) {
     if (realms.size() == 1) {
       apply(realms.getFirst());
@@ -214,7 +214,7 @@ final class Declarations {
     Set<Key> goneUsers = new HashSet<>(gone);
     goneUsers.removeIf(key -> !key.type().equals(EntryForms.USER));
     gone.removeAll(goneUsers);
-    remove(uri, past, goneUsers); // First, because others may get their names.
+    remove(uri, past, goneUsers); // First, because others may take their names.
     try {
       put(realm, edited);
     } catch (IllegalArgumentException unsound) {
@@ -227,10 +227,7 @@ final class Declarations {
     remove(uri, past, gone);
   }
 
-  /**
-   * Returns whether nobody has declared an object yet, as far as a node with an empty disk can
-   * tell.
-   */
+  /** Returns whether an object was never declared, as far as a node with an empty disk knows. */
   private boolean isUnknown(Key key, PastDeclarations past, @Nullable Realm there) {
     if (there == null) {
       return store.view().incarnation(key.realm()) == 0; // Else it was deleted.
@@ -242,7 +239,7 @@ final class Declarations {
     return key.type().equals(EntryForms.ROUTING) || store.get(key) != null;
   }
 
-  /** Notes how objects are declared that stay as they are. */
+  /** Writes the notes of the declared objects that are not edited. */
   private void note(DeclaredRealm realm, PastDeclarations past, Set<Key> edited) {
     List<EntryForms.Form> notes = new ArrayList<>();
     realm
@@ -289,9 +286,7 @@ final class Declarations {
     }
   }
 
-  /**
-   * Cuts a list into parts of which each goes into a transaction; others get their turn between.
-   */
+  /** Splits a list into transaction-sized parts, so that other changes can run in between. */
   private static <T> List<List<T>> parts(Collection<T> all, ToLongFunction<T> size) {
     List<List<T>> parts = new ArrayList<>();
     List<T> part = new ArrayList<>();
@@ -311,7 +306,7 @@ final class Declarations {
     return parts;
   }
 
-  /** Makes a realm as it is written; one that was deleted only if it was edited since. */
+  /** Creates a declared realm. A deleted realm returns only if its configuration was edited. */
   private void create(DeclaredRealm realm, PastDeclarations past, Set<Key> wanted) {
     if (wanted.isEmpty()) {
       note(realm, past, wanted);
@@ -354,7 +349,7 @@ final class Declarations {
     return ConfigException.of("realms", realm + ": " + unsound.getMessage());
   }
 
-  /** Removes objects that this configuration has no more, unless another node has done so. */
+  /** Removes the objects that have left this configuration, unless another node has done so. */
   private void remove(Uri uri, PastDeclarations past, Set<Key> gone) {
     for (List<Key> some : parts(gone, key -> NOTE_BYTES)) {
       Set<Key> edited = new HashSet<>(some);
@@ -373,7 +368,7 @@ final class Declarations {
     share(proposal, PastDeclarations.edit(key), PastDeclarations.GONE);
   }
 
-  /** This configuration may be older than the others'. Changes at run time are no difference. */
+  /** This configuration may be older than the cluster's. Run-time changes are ignored. */
   private static void warnOfDifferences(DeclaredRealm realm, PastDeclarations past) {
     List<String> others =
         realm
@@ -401,7 +396,7 @@ final class Declarations {
     List<Declared<Group>> groups =
         realm.groups().stream().filter(group -> wanted.contains(group.key())).toList();
     if (!ofRealm.isEmpty()) {
-      // Together, since a realm is to be there before its objects.
+      // One transaction, because a realm must exist before its objects.
       List<Declared<?>> first = new ArrayList<>(ofRealm);
       first.addAll(groups);
       putDefinition(realm, wanted, first, objects(groups));
@@ -460,8 +455,8 @@ final class Declarations {
   }
 
   /**
-   * Returns the definition that a realm gets. What is said of it, how it routes, and each of its
-   * histories are declared and changed for themselves.
+   * Returns a realm's new definition. Its own settings, its routing and each of its histories are
+   * edited independently.
    */
   private RealmDefinition definition(
       SecurityDirectory draft,
@@ -508,7 +503,7 @@ final class Declarations {
     return declared.stream().map(Declared::object).toList();
   }
 
-  /** Puts the objects that are wanted, so many at once as go into a transaction. */
+  /** Puts the wanted objects, in transaction-sized batches. */
   private <T> void putAll(
       DeclaredRealm realm,
       List<Declared<T>> objects,
@@ -553,7 +548,7 @@ final class Declarations {
         });
   }
 
-  /** Removes objects of a realm that is there. */
+  /** Removes objects from an existing realm. */
   static void remove(SecurityDirectory draft, Uri uri, Collection<Key> gone) {
     draft.removeUsers(uri, idsOf(gone, EntryForms.USER));
     draft.removeGroups(uri, idsOf(gone, EntryForms.GROUP));

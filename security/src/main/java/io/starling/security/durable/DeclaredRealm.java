@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** All that is declared of a realm. */
+/** A realm's configured objects. */
 record DeclaredRealm(
     Declared<RealmDefinition> definition,
     Declared<RealmSettings> routing,
@@ -53,7 +53,7 @@ record DeclaredRealm(
     return definition.object().uri();
   }
 
-  /** Returns the same with other users, which are declared as they were. */
+  /** Returns a copy with changed users, which keep their declared forms. */
   DeclaredRealm with(UnaryOperator<User> change) {
     return new DeclaredRealm(
         definition,
@@ -67,7 +67,7 @@ record DeclaredRealm(
         unresolved);
   }
 
-  /** Returns who of some objects is not there yet. */
+  /** Returns the users and groups among some keys that do not exist yet. */
   Set<Role> coming(Realm there, Set<Key> among) {
     Set<Role> coming = new HashSet<>();
     for (Declared<User> user : users) {
@@ -85,7 +85,7 @@ record DeclaredRealm(
     return coming;
   }
 
-  /** Returns the grants and sources of some: they have gone with them, and come with them. */
+  /** Returns the grants and sources of some roles, which are deleted and restored with them. */
   List<Key> rightsOf(Set<Role> some) {
     return Stream.concat(
             grants.stream().filter(grant -> some.contains(grant.object().role())),
@@ -103,17 +103,16 @@ record DeclaredRealm(
     return objects().mapToLong(Declared::size).sum();
   }
 
-  /** An object that is declared, with the entry that it is. */
+  /** A declared object with its store entry. */
   record Declared<T>(T object, EntryForms.Form form) {
 
     private static final int OBJECT_BYTES = 200;
 
-    /** Returns what the entry is called. */
     Key key() {
       return form.key();
     }
 
-    /** Returns what it takes in a transaction, where it stands twice. */
+    /** Returns the estimated size of one copy in a transaction. */
     long size() {
       return (long) form.value().length + OBJECT_BYTES;
     }

@@ -44,9 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Administers a directory that follows a store. A change edits a draft of the directory. What it
- * has edited becomes one transaction, and when that is on the medium the directory takes it, as it
- * takes what other nodes write.
+ * Changes a directory that follows a store. A change edits a draft, and its edits become one
+ * transaction. Once that is on disk, the directory applies it like another node's write.
  *
  * <pre>{@code
  * SecurityDirectory directory = new SecurityDirectory();
@@ -55,10 +54,10 @@ import org.slf4j.LoggerFactory;
  * durable.run(draft -> draft.putUser(realm, user));
  * }</pre>
  *
- * <p>Nothing is in force before it is on the medium, and a change that cannot be kept was never
- * there: {@link #call} throws a {@link StoreException}.
+ * <p>A change has no effect before it is on disk. If it cannot be stored, {@link #call} throws a
+ * {@link StoreException} and nothing changes.
  *
- * <p>Threads: safe for all; changes happen one at a time. Nobody else may write to the directory.
+ * <p>Threads: safe for all; changes happen one at a time. No other code may write to the directory.
  */
 public final class DurableDirectory implements Changes {
 
@@ -82,7 +81,7 @@ public final class DurableDirectory implements Changes {
   private volatile LongSupplier clockLeadMillis = () -> 0;
   private volatile boolean declaresProvisionally;
 
-  /** The present change; null outside of changes. Guarded by the lock. */
+  /** The running change, or null. Guarded by the lock. */
   private @Nullable Present present;
 
   /** Takes part in the change that makes a history durable for the first time. */
@@ -105,12 +104,12 @@ public final class DurableDirectory implements Changes {
   }
 
   /**
-   * Lets a directory follow a store, from what that has now.
+   * Loads a directory from a store, and keeps it up to date.
    *
-   * @param directory without realms
+   * @param directory must be empty
    * @param routing the routing settings of a realm whose entry has none
-   * @throws io.starling.security.document.DocumentException when the store has what this version
-   *     cannot read
+   * @throws io.starling.security.document.DocumentException if this version cannot read the store's
+   *     data
    */
   public static DurableDirectory open(
       Store store, SecurityDirectory directory, Function<Uri, RealmSettings> routing) {
@@ -146,15 +145,14 @@ public final class DurableDirectory implements Changes {
   // ---------------------------------------------------------------------------- declarations
 
   /**
-   * Lays what the configuration declares over what is kept. An object that is declared as it was at
-   * the last start stays as it was changed meanwhile, even if it was removed; one that is declared
-   * otherwise, or for the first time, becomes what it is declared to be; one that is declared no
-   * more is removed. Realms are never removed; see {@link AbandonedRealms}. An edit that may
-   * discard events is only noted; see {@link HeldEdits}. What another node has laid already changes
-   * nothing.
+   * Applies the configured realms to the store. An object whose declaration is unchanged since the
+   * last start keeps its run-time changes, even a removal. A new or changed declaration overwrites
+   * the object, and a removed one deletes it. Realms are never removed; see {@link
+   * AbandonedRealms}. An edit that may discard events is only noted; see {@link HeldEdits}. An edit
+   * that another node has already applied changes nothing.
    *
-   * @param realms those first that others depend upon
-   * @return the realms that were declared once, and are no more
+   * @param realms in dependency order
+   * @return the realms that are no longer declared
    */
   public List<Uri> declare(Collection<RealmContent> realms) {
     Declarations declarations = new Declarations(this, store, abandoned);
@@ -199,10 +197,10 @@ public final class DurableDirectory implements Changes {
   }
 
   /**
-   * Returns a maker of passwords for the documents that are to be declared: one that has not
-   * changed since the last start keeps its stored forms, so that it is seen to be the same.
+   * Returns a password hasher for the configured realms. A password that is unchanged since the
+   * last start keeps its records, so that it does not count as an edit.
    *
-   * @param maker makes new ones
+   * @param maker hashes new passwords
    */
   public PasswordMaker passwords(PasswordMaker maker) {
     return new KnownPasswords(
@@ -216,7 +214,7 @@ public final class DurableDirectory implements Changes {
             maker));
   }
 
-  /** Returns whether a group is there that people have made: no configuration has declared it. */
+  /** Returns whether a group exists that no configuration has declared. */
   public boolean isUndeclared(Uri realm, String group) {
     Key key = EntryForms.groupKey(realm, group);
     return store.get(key) != null
@@ -229,14 +227,14 @@ public final class DurableDirectory implements Changes {
   /**
    * {@inheritDoc}
    *
-   * <p>As a part of another change, on its thread, it is kept together with that one.
+   * <p>A nested call on the same thread joins the outer change's transaction.
    */
   @Override
   public <T extends @Nullable Object> T call(Function<SecurityDirectory, T> change) {
     return call((draft, proposal) -> change.apply(draft));
   }
 
-  /** Returns the same for what has more to say than the directory does. */
+  /** Applies a change that also writes entries outside the directory. */
   <T extends @Nullable Object> T call(BiFunction<SecurityDirectory, Proposal, T> change) {
     lock.lock();
     try {
@@ -310,7 +308,7 @@ public final class DurableDirectory implements Changes {
     enforced.checkAfter(growth, proposal, proposal.transaction());
   }
 
-  /** Returns false when another node has changed the same meanwhile. */
+  /** Commits a proposal. Returns false after a conflict with another node's change. */
   private boolean isCarriedOut(Proposal proposal) {
     if (proposal.isEmpty()) {
       return true;
@@ -422,7 +420,7 @@ public final class DurableDirectory implements Changes {
     return realm == null ? HistoryList.EMPTY : realm.definition().histories();
   }
 
-  /** Writes something beside each change: what follows from it. */
+  /** Registers a callback that adds dependent writes to each change. */
   void alongWith(BiConsumer<Change, SecretStore.Writing> consequence) {
     consequences.add(consequence);
   }
@@ -484,8 +482,8 @@ public final class DurableDirectory implements Changes {
   }
 
   /**
-   * Puts a user who is never kept, whatever becomes of them: they are gone when the process ends,
-   * and hide a stored user or an alias of the same name.
+   * Puts a user who is never stored, even after edits, and so disappears when the process ends. It
+   * hides a stored user or an alias of the same name.
    */
   public void putTransientUser(Uri realm, User user) {
     transientUsers.add(EntryForms.userKey(realm, user.username()));

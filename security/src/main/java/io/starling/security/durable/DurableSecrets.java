@@ -11,16 +11,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps keys and tickets in the store, together with the change of the directory that they belong
- * to.
+ * Stores keys and tickets in the same transaction as the directory change that they belong to.
  *
- * <p>Threads: safe for all; waits for the medium.
+ * <p>Threads: safe for all; blocks on disk writes.
  */
 public final class DurableSecrets implements SecretStore {
 
   private final DurableDirectory durable;
 
-  /** Keeps them where a directory is kept. */
   public DurableSecrets(DurableDirectory durable) {
     this.durable = durable;
   }

@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the objects of a realm are in the store: one entry each, named by what makes it this one and
- * no other, with its document in CBOR. Users and realms have several fields, since two nodes may
- * change different things of them at once.
+ * Maps a realm's objects to store entries. Each object is one entry, keyed by its identity, with
+ * its document in CBOR. Users and realms have several fields, so that two nodes can change
+ * different parts concurrently.
  */
 final class EntryForms {
 
@@ -54,10 +54,10 @@ final class EntryForms {
 
   static final String HISTORY = "history";
 
-  /** The field of a realm that has what the router has to know of it. */
+  /** The field with a realm's routing settings. */
   static final String ROUTING = "routing";
 
-  /** An entry to be. */
+  /** An entry to write. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Form(Key key, byte[] value) {}
 
@@ -76,14 +76,12 @@ final class EntryForms {
 
   private EntryForms() {}
 
-  /** Returns whether this is the name of an object of a realm. */
+  /** Returns whether a key belongs to an object of a realm. */
   static boolean isObject(Key key) {
     return OBJECTS.contains(key.type()) && !key.realm().isEmpty();
   }
 
-  /**
-   * Returns whether an entry is all there: single fields may have come from another node before it.
-   */
+  /** Returns whether an entry has its main field. Other fields can replicate before it. */
   static boolean isWhole(Entry entry) {
     return entry.fields().contains(Cell.WHOLE);
   }
@@ -128,7 +126,7 @@ final class EntryForms {
     return form;
   }
 
-  /** Returns how a realm routes, or null without that field: in a new realm, or in a backup. */
+  /** Returns the routing settings, or null without that field: in a new realm, or in a backup. */
   static @Nullable RealmSettings routing(Uri realm, Map<String, byte[]> fields) {
     byte[] routing = fields.get(ROUTING);
     return routing == null ? null : new RealmSettings(realm, RoutingDocument.read(read(routing)));
@@ -141,7 +139,7 @@ final class EntryForms {
         : RoutingDocument.read(read(note.value()));
   }
 
-  /** Returns whether an entry says what a realm itself is. */
+  /** Returns whether an entry is part of a realm's definition. */
   static boolean isOfDefinition(Key key) {
     return key.type().equals(REALM)
         || key.type().equals(HISTORY)
@@ -167,21 +165,21 @@ final class EntryForms {
         routing == null ? RealmSettings.lenient(realm) : routing);
   }
 
-  /** Returns what a realm is declared or stored to route like. */
+  /** Encodes declared or stored routing settings. */
   static byte[] routing(RoutingSettings settings) {
     return Dicts.write(SerializerFormat.CBOR, RoutingDocument.write(settings));
   }
 
   /**
-   * Lets an update put what an entry is.
+   * Adds an entry's object to an update.
    *
-   * @param before what it was; null when it was not there
+   * @param before the previous entry, or null
    */
   static void put(RealmUpdate update, @Nullable Entry before, Entry entry) {
     put(update, entry.key(), before == null ? Map.of() : fields(before), fields(entry));
   }
 
-  /** The same, where entries are what their fields are. */
+  /** Adds an object to an update, given its fields. */
   static void put(
       RealmUpdate update, Key key, Map<String, byte[]> before, Map<String, byte[]> fields) {
     Uri realm = update.realm();
@@ -190,7 +188,7 @@ final class EntryForms {
       case REALM -> update.define(definition(key, fields, null));
       case StoredBinding.NAME -> {}
       case HISTORY -> {
-        // Belongs to what is said of the realm, but has to be one that can be read.
+        // Only validates the history, which is applied with the realm's definition.
         HistorySettings _ = StoredHistories.read(Objects.requireNonNull(fields.get(Cell.WHOLE)));
       }
       case USER -> {
@@ -208,7 +206,7 @@ final class EntryForms {
     }
   }
 
-  /** Lets an update remove what an entry was; a realm goes as a whole. */
+  /** Adds the removal of an entry's object to an update. Realms are removed elsewhere. */
   static void remove(RealmUpdate update, Entry before) {
     Key key = before.key();
     switch (key.type()) {

@@ -41,14 +41,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a directory, tickets and keys follow a store: whatever is written there, by this node or by
- * another, comes to them in here and nowhere else.
+ * Applies the store's commits to the directory, tickets and keys. Both local and remote writes
+ * reach them only through this class.
  *
- * <p>A change makes an object what it is in the store by now, which may be more than that change
- * knew of. So the order in which the writes of several nodes come does not matter.
+ * <p>Each changed object is read from the store's current state, which may be newer than the
+ * commit. The order in which the writes of several nodes arrive therefore does not matter.
  *
- * <p>Threads: told by the thread that writes, which must not wait: the lock of this object is never
- * held by anybody who waits for the store.
+ * <p>Threads: called on the store's writer thread, which must not block. No thread waits for the
+ * store while it holds this object's lock.
  */
 final class Follower implements Listener {
 
@@ -61,18 +61,18 @@ final class Follower implements Listener {
   private final BiConsumer<Change, SecretStore.Writing> consequences;
   private final Consumer<List<Key>> overtaken;
 
-  /** What the directory has told of the present transaction. Guarded by this. */
+  /** The directory's change events for the current commit. Guarded by this. */
   private final List<Change> told = new ArrayList<>();
 
-  /** Which of the realms that had one name the directory has: each removal makes it another. */
+  /** The incarnation of each realm in the directory. Each deletion raises it. */
   private final Map<Uri, Integer> incarnations = new HashMap<>();
 
   private final List<OfKind> secrets = new CopyOnWriteArrayList<>();
 
-  /** The number of the last transaction that was taken. */
+  /** The version of the last applied commit. */
   private volatile long taken;
 
-  /** The session that makes the present change of this node; null when it is none. */
+  /** The session that makes this node's current change, or null. */
   private volatile @Nullable Changer changer;
 
   private record OfKind(String kind, SecretStore.Follower follower) {}
@@ -93,7 +93,7 @@ final class Follower implements Listener {
     following.readNamesFrom(this::historyOf);
     directory.onChange(
         change -> {
-          if (Thread.holdsLock(this)) { // Others change users who are not kept.
+          if (Thread.holdsLock(this)) { // Other callers change transient users.
             told.add(change);
           }
         });
@@ -110,7 +110,7 @@ final class Follower implements Listener {
     return new NameHistory(Incarnation.createdMillis(user.value(Cell.WHOLE)), deleted, written);
   }
 
-  /** Takes all that there is, and each change from then on. */
+  /** Loads all objects, and starts to follow changes. */
   synchronized void start() {
     View view = store.listen(this);
     Map<String, List<Entry>> realms = new LinkedHashMap<>();
@@ -127,19 +127,17 @@ final class Follower implements Listener {
     taken = view.version();
   }
 
-  /**
-   * Returns what the store has and the directory has taken. Must not be called by its listeners.
-   */
+  /** Returns a store view that the directory has caught up with. Listeners must not call this. */
   View caughtUp() {
     View view = store.view();
     if (taken < view.version()) {
-      // What was visible before is told before this is answered.
+      // An empty commit completes only after all earlier commits have been reported.
       store.commit(new Transaction()).join();
     }
     return view;
   }
 
-  /** Says who makes the next change of this node; null for no session. */
+  /** Sets the session that makes this node's next change; null for none. */
   void expect(@Nullable Changer session) {
     changer = session;
   }
@@ -198,7 +196,7 @@ final class Follower implements Listener {
   private void take(View view, Uri realm, Collection<Commit.Change> changes) {
     Integer known = incarnations.put(realm, view.incarnation(realm.text()));
     if (known != null && known < view.incarnation(realm.text())) {
-      following.drop(realm); // It may be there again already, after this node was away.
+      following.drop(realm); // It may have been recreated while this node was offline.
     }
     Entry definition = view.get(new Key(realm.text(), EntryForms.REALM, ""));
     Realm present = directory.realm(realm);
@@ -248,7 +246,7 @@ final class Follower implements Listener {
     return before.withHistories(histories);
   }
 
-  /** Takes a realm as a whole. */
+  /** Loads a whole realm. */
   private void takeWhole(View view, Uri realm, List<Entry> entries) {
     RealmUpdate update = new RealmUpdate(realm);
     for (Entry entry : entries) {
@@ -276,8 +274,8 @@ final class Follower implements Listener {
   // ---------------------------------------------------------------------------- secrets
 
   /**
-   * Another node has changed a user, and removed what went with them as far as it knew of it. What
-   * this node has given them meanwhile, such as a ticket, this node removes.
+   * Completes another node's change of a user. That node removed the dependent entries that it
+   * knew. This node removes those that it wrote concurrently, such as a ticket.
    */
   private void removeOvertaken() {
     Transaction transaction = new Transaction();
@@ -286,7 +284,7 @@ final class Follower implements Listener {
         new SecretStore.Writing() {
           @Override
           public void put(SecretStore.Entry entry) {
-            // Who has made the change has written what comes with it.
+            // The node that made the change has already written these entries.
           }
 
           @Override
@@ -333,8 +331,8 @@ final class Follower implements Listener {
   }
 
   /**
-   * Called when this node has declared objects while it was alone, and hears that the others had
-   * them before, and have removed them. Those that nobody else has go here, too.
+   * Handles objects that this node declared while isolated, and that the cluster had already
+   * removed. They are removed here too, unless another node has written them.
    */
   private void tellOfRemoved(Commit commit) {
     View view = store.view();
@@ -353,7 +351,7 @@ final class Follower implements Listener {
     return entry != null && entry.cells().stream().allMatch(cell -> isOurs(cell.dot()));
   }
 
-  /** Tells somebody what is kept of a kind. */
+  /** Reports all entries of a kind to a follower, and then their changes. */
   synchronized void follow(String kind, SecretStore.Follower follower) {
     secrets.add(new OfKind(kind, follower));
     List<Entry> entries =
@@ -396,7 +394,7 @@ final class Follower implements Listener {
     };
   }
 
-  /** What a newer version has written, and this one cannot read, keeps nothing else back. */
+  /** An entry from a newer version that cannot be read does not block the others. */
   private static void tell(
       String kind, SecretStore.Follower follower, List<SecretStore.Kept> kept) {
     try {

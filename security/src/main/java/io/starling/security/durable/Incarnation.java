@@ -8,17 +8,16 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The number that a realm, user or group gets when it is made, and all that is written of it names.
- * It tells two of the same name apart that were made on different nodes. The first of them holds:
- * so a node that comes to a cluster with a configuration of its own does not undo what was changed
- * there since.
+ * The number that a realm, user or group gets at creation, and that all of its fields carry. It
+ * distinguishes objects of the same name that different nodes have created. The older one wins, so
+ * a node that joins with its own configuration does not undo the cluster's changes.
  */
 final class Incarnation {
 
   private static final String KEY = "made";
   private static final int RANDOM_BITS = 20;
 
-  /** Set in the numbers of what yields; milliseconds need it in the year 2109. */
+  /** Marks a yielding number. Timestamps reach this bit in the year 2109. */
   private static final long YIELDING = 1L << 62;
 
   /** Provisional numbers start here, above all others. They also have the bit for yielding. */
@@ -26,17 +25,15 @@ final class Incarnation {
 
   private Incarnation() {}
 
-  /**
-   * Returns the number for something that is made now; greater than those of earlier milliseconds.
-   */
+  /** Returns the number for a new object, greater than those of earlier milliseconds. */
   static long now() {
     long random = ThreadLocalRandom.current().nextLong(1L << RANDOM_BITS);
     return System.currentTimeMillis() << RANDOM_BITS | random;
   }
 
   /**
-   * Returns the number for what a configuration makes on an empty disk. Whatever administrators
-   * have made holds, though the node may hear of it late.
+   * Returns the number for an object that a configuration creates on an empty disk. It loses to an
+   * administrator's object, even one that arrives later.
    */
   static long yielding() {
     return now() | YIELDING;
@@ -61,23 +58,23 @@ final class Incarnation {
     return number == null || (number & YIELDING) != 0 ? 0 : number >>> RANDOM_BITS;
   }
 
-  /** Returns whether a value names such a number. */
+  /** Returns whether a value has a yielding number. */
   static boolean isYielding(byte @Nullable [] value) {
     Long number = of(value);
     return number != null && (number & YIELDING) != 0;
   }
 
-  /** Returns the number that a value names; null when there is none. */
+  /** Returns a value's number, or null. */
   static @Nullable Long of(byte @Nullable [] value) {
     return value == null ? null : of(EntryForms.read(value));
   }
 
-  /** Returns the number that is in a form; null when there is none. */
+  /** Returns a form's number, or null. */
   static @Nullable Long of(Map<String, Object> form) {
     return form.get(KEY) instanceof Long number ? number : null;
   }
 
-  /** Writes a value that names a number. */
+  /** Encodes a form with a number. */
   static byte[] write(Map<String, ?> form, long number) {
     Map<String, Object> whole = new LinkedHashMap<>(form);
     whole.put(KEY, number);

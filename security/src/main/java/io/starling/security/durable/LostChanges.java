@@ -20,9 +20,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what administrators have changed on one side of a split and what is gone, since the other
- * side has removed the object or its realm: a removal wins. Nothing of it is left in the store, so
- * the first node that hears of the removal notes it for all, for a week.
+ * Finds changes that were lost in a network partition, because the other side removed the object or
+ * its realm, and a removal wins. The store keeps no trace of them, so the first node to see the
+ * removal writes a shared note that lasts a week.
  */
 final class LostChanges {
 
@@ -30,17 +30,17 @@ final class LostChanges {
   private static final String PASSWORD = "the password";
   private static final Duration TOLD = Duration.ofDays(7);
 
-  /** Who has lost more learns it from these. */
+  /** The limit per commit. So many notes also reveal a larger loss. */
   private static final int NOTES_MAX = 1_000;
 
   private LostChanges() {}
 
-  /** Lists them, one sentence each. */
+  /** Lists the lost changes, one sentence each. */
   static List<String> in(View view) {
     return view.entries("", KIND).map(entry -> new String(entry.value(), UTF_8)).toList();
   }
 
-  /** Returns notes on what is gone by a part of another node's store; null for nothing. */
+  /** Returns notes on what a catch-up from another node has removed; null if there are none. */
   static @Nullable Transaction notes(Commit commit, View view) {
     Clock known = commit.known();
     if (known == null) {
@@ -74,10 +74,7 @@ final class LostChanges {
     return count == 0 ? null : notes;
   }
 
-  /**
-   * Returns whether only the configuration of a node has it that was alone: no administrator made
-   * it.
-   */
+  /** Returns whether an entry came only from an isolated node's configuration. */
   private static boolean isDeclared(Entry entry, Clock known) {
     return entry.cells().stream()
         .anyMatch(
@@ -107,7 +104,7 @@ final class LostChanges {
         .getBytes(UTF_8);
   }
 
-  /** Names what another node had not seen of an object; empty when it had seen all. */
+  /** Describes the parts of an object that the other node had not seen; empty if none. */
   private static String unseen(Entry entry, Clock known) {
     String name =
         entry.key().type().equals(EntryForms.REALM)

@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Decides between changes that two nodes made at once. Who loses a group or a key on one of them
- * has lost it, and who is disabled on one is disabled. Of two realms, users or groups of the same
- * name the one that was made first holds, but for what a configuration made on an empty disk. Of
- * two login secrets the first holds, of other changes the later. Edits of different settings of one
- * object all hold: see {@link EditedForm}. For grants, see {@link CarriedPermissions}.
+ * Resolves concurrent changes of two nodes. Removing a user's group or key wins, and so does
+ * disabling a user. Of two realms, users or groups with the same name, the older wins, unless a
+ * configuration created it on an empty disk. The first login secret wins; otherwise the later
+ * change does. Edits of different settings are all kept: see {@link EditedForm}. For grants, see
+ * {@link CarriedPermissions}.
  */
 public final class MergeRules implements Conflicts {
 
@@ -24,7 +24,7 @@ public final class MergeRules implements Conflicts {
   private static final Comparator<Cell> USER =
       Comparator.comparing(MergeRules::takesAway).thenComparing(OBJECT);
 
-  /** Makes the rules, which are the same everywhere. */
+  /** Creates the rules, which are the same on all nodes. */
   public MergeRules() {}
 
   @Override

@@ -19,17 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts the store's entries to the forms that the rest of the module reads: users that are one
- * value each, realms without routing settings, and notes of {@link PastDeclarations} inside realms.
- * It may be interrupted at any time; the next start continues it.
+ * Converts old store entries to the current format: users stored as one value, realms without
+ * routing settings, and notes of {@link PastDeclarations} inside realms. It may be interrupted at
+ * any time; the next start continues it.
  *
- * <p>Threads: that which opens the store, before anybody reads or writes objects.
+ * <p>Threads: the one that opens the store, before any object is read or written.
  */
 final class Migration {
 
   private static final Logger LOG = LoggerFactory.getLogger(Migration.class);
 
-  /** In {@link StoredDocuments#FORMS}, when all is in the present forms. */
+  /** Set in {@link StoredDocuments#FORMS} once all objects are migrated. */
   private static final String DONE = "forms";
 
   /** A build that reads {@link StoredDocuments#FORMS} as a realm stops, and prints this URI. */
@@ -50,9 +50,9 @@ final class Migration {
   }
 
   /**
-   * Brings all into the present forms.
+   * Migrates a store.
    *
-   * @param routing what the router has to know of a realm, where that is not in the store
+   * @param routing the routing settings of a realm that has none stored
    */
   static void run(Store store, Function<Uri, RealmSettings> routing) {
     run(store, routing, CHUNK_BYTES);
@@ -130,7 +130,7 @@ final class Migration {
               Cell.WHOLE,
               Incarnation.write(EntryForms.document(key, fields), Incarnation.now()));
       default -> {
-        return; // Grants and sources are what their names say.
+        return; // Grants and sources need no migration.
       }
     }
     count++;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Finds changes that do not hold since another node has changed the same at once. They stay beside
- * the one that holds until somebody changes that again, and are told for a week.
+ * Finds changes that lost to another node's concurrent change. They stay in the store until the
+ * field is written again, and are reported for a week.
  */
 final class OverruledChanges {
 
@@ -24,7 +24,7 @@ final class OverruledChanges {
 
   private OverruledChanges() {}
 
-  /** Lists them, one sentence each. */
+  /** Lists the changes, one sentence each. */
   static List<String> in(View view, Instant now) {
     List<String> found = new ArrayList<>();
     view.entries()
@@ -37,7 +37,7 @@ final class OverruledChanges {
 
   private static void look(Entry entry, Instant since, List<String> found) {
     Cell holding = null;
-    for (Cell cell : entry.cells()) { // Of each field, first comes the one that holds.
+    for (Cell cell : entry.cells()) { // Each field's winning cell comes first.
       if (holding == null || !holding.field().equals(cell.field())) {
         holding = cell;
       }
@@ -71,7 +71,7 @@ final class OverruledChanges {
     return !isSame(cell, holding);
   }
 
-  /** Returns whether two values say the same, in whatever order their nodes have written it. */
+  /** Returns whether two values are equal, ignoring the order of their keys. */
   private static boolean isSame(Cell cell, Cell holding) {
     byte[] value = cell.value();
     byte[] held = holding.value();
@@ -84,7 +84,7 @@ final class OverruledChanges {
     return !isOfSet(cell.field()) && form(value).equals(form(held));
   }
 
-  /** Returns whether a field says that something is in a set, and has no form of its own. */
+  /** Returns whether a field only marks membership in a set, and so has no form. */
   private static boolean isOfSet(String field) {
     return field.startsWith(UserFields.GROUPS) || field.startsWith(UserFields.KEYS);
   }

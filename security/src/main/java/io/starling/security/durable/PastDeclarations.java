@@ -18,16 +18,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is remembered of configurations, beside the realms, so that it outlives them: how this
- * node's had an object when it was laid last, and how the last edit had it, whichever node laid
- * that. {@link Declarations} says what follows from it.
+ * The notes of earlier configurations, stored outside the realms so that they outlive them. {@link
+ * Declarations} explains their use.
  *
- * @param own by this node's configuration; it is not shared
- * @param edits by the last edits; {@link #GONE} where one took the object out of a configuration
+ * @param own each object as this node last applied it; not replicated
+ * @param edits each object's last edit on any node; {@link #GONE} if that removed it from a
+ *     configuration
  */
 record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
 
-  /** What an object is that is declared no more. */
+  /** The value for an object that is no longer declared. */
   static final byte[] GONE = {};
 
   /** The type of entries that nodes do not share. */
@@ -36,18 +36,18 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
   private static final String EDIT = "edited";
 
   /**
-   * The field of an edit that says that the object was removed since. A node that was alone with an
-   * empty disk may have declared it anew.
+   * The field of an edit note that marks its object as since removed. An isolated node with an
+   * empty disk may have declared the object again.
    */
   static final String REMOVED = "removed";
 
   /**
-   * Is there while a node lays its configuration for the first time. If it ends meanwhile, it does
-   * not take the rest for edits when it starts again.
+   * Exists while a node applies its configuration for the first time, so that a restart does not
+   * mistake the remaining objects for edits.
    */
   static final Key UNFINISHED = own(new Key("", "unfinished", ""));
 
-  /** Returns what is remembered of a realm. */
+  /** Returns a realm's notes. */
   static PastDeclarations of(View view, Uri realm) {
     return new PastDeclarations(all(view, OWN, realm), all(view, EDIT, realm));
   }
@@ -60,9 +60,7 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
     return forms;
   }
 
-  /**
-   * Returns whether an object is written otherwise than here at last, and than by the last edit.
-   */
+  /** Returns whether an object differs from both this node's note and the last edit. */
   boolean isEdit(EntryForms.Form form) {
     byte[] last = own.get(form.key());
     byte[] edit = edits.get(form.key());
@@ -71,13 +69,13 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
         && !isSameButForThePassword(form.value(), edit, last);
   }
 
-  /** Returns whether the last edit had an object otherwise. Passwords cannot be compared. */
+  /** Returns whether an object differs from the last edit. Passwords cannot be compared. */
   boolean differsFromLastEdit(EntryForms.Form form) {
     byte[] edit = edits.get(form.key());
     return edit != null && !isSameButForThePassword(form.value(), edit, form.value());
   }
 
-  /** Returns whether an object is written here as it was. */
+  /** Returns whether an object equals this node's note. */
   boolean isAsBefore(EntryForms.Form form) {
     return isSame(form.value(), own.get(form.key()));
   }
@@ -95,8 +93,8 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
   }
 
   /**
-   * Nodes that start together make different stored forms of the same password: one that is as it
-   * was here at last is no part of an edit.
+   * Nodes that start together hash the same password differently. A password that equals this
+   * node's note is therefore not an edit.
    */
   private static boolean isSameButForThePassword(
       byte[] form, byte @Nullable [] edit, byte @Nullable [] last) {
@@ -115,7 +113,7 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
     return Arrays.equals(GONE, edits.get(key));
   }
 
-  /** Returns whether the configuration of this node was laid before. */
+  /** Returns whether this node has applied a configuration before. */
   static boolean hasOwn(View view) {
     return view.entries("", OWN).findAny().isPresent();
   }
@@ -125,7 +123,7 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
     return view.entries("", EDIT).findAny().isPresent();
   }
 
-  /** Returns the realms that this node's configuration had when it was laid last. */
+  /** Returns the realms of the configuration that this node last applied. */
   static Iterable<String> realms(View view) {
     TreeSet<String> realms = new TreeSet<>();
     view.entries("", OWN).forEach(entry -> realms.add(object(entry.key()).realm()));
@@ -151,12 +149,12 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
     return new Key(names[0], names[1], names[2]);
   }
 
-  /** Returns whether an edit says that its object was removed since. */
+  /** Returns whether an edit note marks its object as removed. */
   static boolean isRemoved(@Nullable Entry edit) {
     return edit != null && edit.fields().contains(REMOVED);
   }
 
-  /** Returns the object that a change says was removed; null when it says something else. */
+  /** Returns the object that a change marks as removed, or null. */
   static @Nullable Key removed(Commit.Change change) {
     return change.key().type().equals(EDIT)
             && isRemoved(change.after())
@@ -165,9 +163,7 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
         : null;
   }
 
-  /**
-   * Returns the stored forms of the password that a user was declared with last, here or anywhere.
-   */
+  /** Returns the password records in a user's own or shared note. */
   static List<PasswordRecord> passwords(Store store, Key note) {
     Entry entry = store.get(note);
     return entry == null || !EntryForms.isWhole(entry) || entry.value().length == 0

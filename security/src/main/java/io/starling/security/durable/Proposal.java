@@ -37,14 +37,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one change would make of the store. Its transaction goes through only if all that it touches
- * is still what the change has seen.
+ * The store writes of one change. Its transaction commits only if no entry that it touches has
+ * changed since it was read.
  *
  * <p>Threads: one.
  */
 final class Proposal implements Edits, SecretStore.Writing {
 
-  /** What becomes of an entry; without a value it goes. */
+  /** An entry's new value; null bytes delete it. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Value(byte @Nullable [] bytes, @Nullable Instant expires, boolean firstWins) {
 
@@ -56,11 +56,11 @@ final class Proposal implements Edits, SecretStore.Writing {
   private static final Value NOTHING = new Value(null, null);
 
   /**
-   * What becomes of a user.
+   * A user's new state.
    *
-   * @param user null when the user is removed
-   * @param isNew whether this is another user than the one of the same name before
-   * @param isRestated whether the password is the same as before, in other stored forms
+   * @param user null if the user is removed
+   * @param isNew whether it replaces a deleted user of the same name
+   * @param isRestated whether any new password records are for the same password
    */
   private record EditedUser(@Nullable User user, boolean isNew, boolean isRestated) {}
 
@@ -81,11 +81,11 @@ final class Proposal implements Edits, SecretStore.Writing {
   private boolean isRepair;
 
   /**
-   * Makes one that changes nothing, yet.
+   * Creates an empty proposal.
    *
-   * @param seen what the change starts from
-   * @param directory has taken everything in {@code seen}
-   * @param isKept whether a user is one of the store's
+   * @param seen the store's state before the change
+   * @param directory has applied everything in {@code seen}
+   * @param isKept whether a user is stored, rather than transient
    */
   Proposal(View seen, SecurityDirectory directory, Predicate<Key> isKept) {
     this.directory = directory;
@@ -173,7 +173,7 @@ final class Proposal implements Edits, SecretStore.Writing {
     users.put(key, new EditedUser(user, isNew, isRestated && (last == null || last.isRestated)));
   }
 
-  /** Returns the number of what is there, unless this change has removed it. */
+  /** Returns an object's incarnation, or a new one if it is missing or this change removed it. */
   private long madeOf(Key key) {
     Value last = entries.get(key);
     return madeOf(last == null ? fieldsOf(key).get(Cell.WHOLE) : last.bytes);
@@ -239,7 +239,7 @@ final class Proposal implements Edits, SecretStore.Writing {
     remove(new Key(realm.text(), kind, id));
   }
 
-  /** What changes of users who are not kept. */
+  /** Returns the updates of transient users. */
   List<RealmUpdate> unkept() {
     return unkept;
   }
@@ -362,9 +362,9 @@ final class Proposal implements Edits, SecretStore.Writing {
   }
 
   /**
-   * Writes what becomes of histories.
+   * Writes the changed histories.
    *
-   * @param made those that the realm was made with
+   * @param made the histories that the realm was created with
    */
   private void writeHistories(
       Transaction transaction, RealmDefinition definition, HistoryList made) {
@@ -412,7 +412,7 @@ final class Proposal implements Edits, SecretStore.Writing {
     mark(transaction, key, user == null);
   }
 
-  /** Says of what was declared once whether it was removed since. */
+  /** Updates the removal mark in the note of a once-declared object. */
   private void mark(Transaction transaction, Key object, boolean isRemoved) {
     Key note = PastDeclarations.edit(object);
     Entry entry = seen.get(note);
@@ -425,13 +425,13 @@ final class Proposal implements Edits, SecretStore.Writing {
     }
   }
 
-  /** Returns the fields that an entry had before the change, and still has. */
+  /** Returns an entry's fields before the change; empty if the change removes its realm. */
   private Map<String, byte[]> fieldsOf(Key key) {
     Entry entry = removedRealms.contains(key.realm()) ? null : seen.get(key);
     return entry == null ? Map.of() : EntryForms.plainFields(entry);
   }
 
-  /** Writes those fields only that are others: what is not written can be changed elsewhere. */
+  /** Writes only the changed fields, so that other nodes can change the rest concurrently. */
   private void write(
       Transaction transaction, Key key, Map<String, byte[]> before, Map<String, byte[]> after) {
     expect(transaction, key);

@@ -33,7 +33,7 @@ public final class StoreQuota {
   /** Changes that take access away can exceed a limit, by more than entries that expire can. */
   private static final int RESTRICTIONS_PERCENT = 150;
 
-  /** While the heap is short, lasting entries can take this part of it, to allow small changes. */
+  /** While the heap is short, lasting entries can grow by 1/64 of it, to allow small changes. */
   private static final int SHORTAGE_PART = 64;
 
   private static final String LOW_ON_MEMORY =
@@ -43,7 +43,7 @@ public final class StoreQuota {
   private static final int WARNING_PERCENT = 90;
   private static final int SMALL_CHANGE_BYTES = 16 << 10;
 
-  /** What an idle realm takes of the heap, mostly outside the store. */
+  /** The heap that an idle realm uses, mostly outside the store. */
   private static final int REALM_BYTES = 20 << 10;
 
   private final NodeMemory node;

@@ -18,18 +18,17 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Makes documents of realms from their entries, for example those in a backup. These entries have
- * not passed through {@link Migration}.
+ * Builds realm documents from store entries, for example those in a backup. These entries have not
+ * passed through {@link Migration}.
  */
 public final class StoredDocuments {
 
   /**
-   * Says in which forms a store has its objects. The next start looks at all of them when it is not
-   * there.
+   * The entry with the store's format version. If it is missing, the next start checks all objects.
    */
   public static final Key FORMS = new Key("", EntryForms.REALM, "");
 
-  /** Where a realm's document has the objects of a type. */
+  /** The list in a realm's document for each type of object. */
   private static final Map<String, String> LISTS =
       Map.of(
           EntryForms.USER,
@@ -52,8 +51,8 @@ public final class StoredDocuments {
   /**
    * Returns the documents of all realms that entries define.
    *
-   * @param entries the fields of each entry; those of other kinds are passed over
-   * @param routing what the router has to know of a realm, where the entries do not say it
+   * @param entries the fields of each entry; those that are not realm objects are skipped
+   * @param routing the routing settings of a realm whose entries have none
    */
   public static List<RealmDocuments.Document> of(
       Map<Key, Map<String, byte[]>> entries, Function<Uri, RealmSettings> routing) {
@@ -103,9 +102,9 @@ public final class StoredDocuments {
   }
 
   /**
-   * Reads an entry as the documents will be, if it is an object of a realm.
+   * Checks that an entry can be parsed, if it is an object of a realm.
    *
-   * @throws IllegalArgumentException when it is none that this version could have written
+   * @throws IllegalArgumentException if this version could not have written it
    */
   public static void check(Key key, Map<String, byte[]> fields) {
     if (EntryForms.isObject(key) && fields.containsKey(Cell.WHOLE)) {

@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The histories of a realm in the store. Each change of one is an entry of its own, so that two
- * nodes can change different ones at once. Beneath are those that the realm was made with: they are
- * in the field {@link EntryForms#ROUTING}, and stay there as they are.
+ * Stores a realm's histories. The initial ones stay unchanged in the field {@link
+ * EntryForms#ROUTING}. Each changed history overrides them with its own entry, so that two nodes
+ * can change different histories concurrently.
  */
 final class StoredHistories {
 
-  /** What an entry says of a history that the realm was made with, and that was deleted. */
+  /** The value that marks an initial history as deleted. */
   private static final byte[] GONE = Dicts.write(SerializerFormat.CBOR, Map.of());
 
   private StoredHistories() {}
@@ -44,10 +44,10 @@ final class StoredHistories {
   }
 
   /**
-   * Returns the histories that a realm has.
+   * Returns a realm's current histories.
    *
-   * @param made those that it was made with
-   * @param entries what became of them and of others, by their names
+   * @param made its initial histories
+   * @param entries the overriding entries, by history name
    */
   static HistoryList over(HistoryList made, Map<String, byte[]> entries) {
     HistoryList all = made;
@@ -83,17 +83,17 @@ final class StoredHistories {
     return history == null ? all.without(name) : all.with(history);
   }
 
-  /** Returns the history that an entry is; null when it is one that was deleted. */
+  /** Decodes a history; null for a deletion marker. */
   static @Nullable HistorySettings read(byte[] value) {
     Map<String, Object> form = EntryForms.read(value);
     return form.isEmpty() ? null : RoutingDocument.history(form);
   }
 
   /**
-   * Tells which entries make some histories of others.
+   * Computes the entries that turn {@code before} into {@code after}.
    *
-   * @param made those that the realm was made with
-   * @param writer gets the name and the value of each entry; null for one that goes
+   * @param made the realm's initial histories
+   * @param writer gets each entry's name and value; null deletes the entry
    */
   static void write(
       HistoryList made,
@@ -118,9 +118,8 @@ final class StoredHistories {
   }
 
   /**
-   * Returns how a configuration changes the present histories. Each is an object for itself: it is
-   * edited when the configuration has it otherwise than this node laid it last, and than the last
-   * edit of any node had it.
+   * Returns how a configuration changes the present histories. A history is edited if it differs
+   * both from what this node last applied and from the last edit on any node.
    */
   static List<HistoryList.Change> edits(
       Store store, Key routing, List<HistorySettings> declared, HistoryList present) {

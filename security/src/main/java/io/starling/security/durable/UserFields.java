@@ -12,12 +12,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user as the fields of an entry. What two nodes change of it at once goes together, as long as
- * it is not the same field: another alias here and another password there. Each group and key is a
- * field, and so is whether the user is disabled.
+ * Splits a user into the fields of an entry. Concurrent changes of different fields merge, such as
+ * a new alias on one node and a new password on another. Each group, each key and the disabled flag
+ * is a field.
  *
- * <p>All fields name the number of the user ({@link Incarnation}): when two nodes make one of the
- * same name, the password of the one does not go to the other.
+ * <p>Every field carries the user's {@link Incarnation}, so two users that were created with the
+ * same name on different nodes never share a password.
  */
 final class UserFields {
 
@@ -26,7 +26,7 @@ final class UserFields {
   static final String GROUPS = "groups/";
   static final String KEYS = "keys/";
 
-  /** The same as long as the password is, whatever its stored forms are. */
+  /** A random id that changes with the password, but not with its records. */
   private static final String SET = "set";
 
   static final String FORMS = "forms";
@@ -34,11 +34,11 @@ final class UserFields {
   private UserFields() {}
 
   /**
-   * Writes a user.
+   * Encodes a user.
    *
-   * @param before the fields until now; empty for a new user
-   * @param made the number of the user
-   * @param isRestated whether the password is the same as before, in other stored forms
+   * @param before the current fields; empty for a new user
+   * @param made the user's incarnation
+   * @param isRestated whether any new password records are for the same password
    */
   static Map<String, byte[]> write(
       User user, Map<String, byte[]> before, long made, boolean isRestated) {
@@ -62,7 +62,7 @@ final class UserFields {
   private static byte[] password(
       Object forms, long made, byte @Nullable [] before, boolean isRestated) {
     Map<String, Object> last = before == null ? Map.of() : EntryForms.read(before);
-    // As it would be read: numbers are of other types there.
+    // Round-trip the records, because decoding changes the types of numbers.
     Object stored = EntryForms.read(Incarnation.write(Map.of(FORMS, forms), made)).get(FORMS);
     boolean isSame = isRestated || Objects.equals(stored, last.get(FORMS));
     Object set = last.get(SET);
@@ -90,7 +90,7 @@ final class UserFields {
         (field, bytes) -> {
           Map<String, Object> value = field.equals(Cell.WHOLE) ? Map.of() : EntryForms.read(bytes);
           if (!made.equals(Incarnation.of(value))) {
-            return; // Of another user, who had the same name.
+            return; // It belongs to another user of the same name.
           }
           if (field.startsWith(GROUPS)) {
             groups.add(field.substring(GROUPS.length()));
@@ -107,7 +107,7 @@ final class UserFields {
     return form;
   }
 
-  /** Returns whether two writes of a user are of the same password. */
+  /** Returns whether two versions of a user have the same password. */
   static boolean isSamePassword(Map<String, byte[]> before, Map<String, byte[]> after) {
     byte[] first = before.get(PASSWORD);
     byte[] last = after.get(PASSWORD);

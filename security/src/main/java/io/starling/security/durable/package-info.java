@@ -1,6 +1,5 @@
 /**
- * Keeps the directory in the durable store, and lays what the configuration declares over what is
- * kept.
+ * Persists the directory in the store, and applies the configured realms to it.
  *
  * <p>Start here: {@link io.starling.security.durable.DurableDirectory}.
  */
