@@ -11,10 +11,9 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.message.Yield;
 import org.jspecify.annotations.Nullable;
 
-/** What a callee answered to an invocation, and what the caller gets of it. */
+/** A callee's YIELD or ERROR, convertible to the message for the caller. */
 sealed interface Answer {
 
-  /** Returns what the callee has sent. */
   Message message();
 
   /** Returns whether more answers follow. */
@@ -23,10 +22,10 @@ sealed interface Answer {
   /** Returns the attributes of payload passthru mode, or null. */
   @Nullable Passthru passthru();
 
-  /** Returns whether the callee is unavailable, so that another one may answer. */
+  /** Returns whether the callee is unavailable, so that the call can be rerouted. */
   boolean unavailable();
 
-  /** Returns whether the callee knows no such procedure. */
+  /** Returns whether this is the error {@code no_such_procedure}. */
   default boolean unknown() {
     return message() instanceof Error error && error.error().equals(WampUris.NO_SUCH_PROCEDURE);
   }
@@ -34,14 +33,14 @@ sealed interface Answer {
   /** Returns the payload, borrowed. */
   Payload payload();
 
-  /** Returns whether the callee's session left before it answered, or it gave the call up. */
+  /** Returns whether the callee left before it answered, or canceled the call itself. */
   default boolean isGivenUpBy(@Nullable Callee callee) {
     return message() instanceof Error error
         && (error.error().equals(WampUris.CANCELED)
             || error.error().equals(Departure.of(callee).error()));
   }
 
-  /** Returns the message for the caller of a call. */
+  /** Returns the RESULT or ERROR for the caller. */
   Message toMessage(long callRequest);
 
   /** A result, progressive or final. */

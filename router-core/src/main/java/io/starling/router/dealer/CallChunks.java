@@ -30,7 +30,7 @@ final class CallChunks {
     this.callees = callees;
   }
 
-  /** The next chunk of a call with progressive invocations, or a violation. */
+  /** Handles a CALL with the id of an open call: its next chunk, or a protocol violation. */
   void next(PendingCall call, Call request) {
     Peer peer = call.caller.peer;
     if (!call.moreChunks) {
@@ -72,7 +72,7 @@ final class CallChunks {
     }
   }
 
-  /** Called when a callee of another loop took the first chunk, so the parked ones may follow. */
+  /** Called when a callee on another loop or node took the first chunk. Sends the parked ones. */
   void accepted(PendingCall call) {
     Callee callee = call.callee;
     if (!call.done && callee != null) {
@@ -82,8 +82,8 @@ final class CallChunks {
   }
 
   /**
-   * A callee took the call: posts what waited while callees of other loops were asked. When it is
-   * of this loop, later chunks go by mail as well, so that they do not overtake.
+   * Posts the chunks that were parked before a callee took the call. If there were any, later
+   * chunks also go by mail, even on the same loop, so that they cannot overtake.
    */
   void taken(PendingCall call, Callee callee) {
     for (Chunk chunk : call.takeParked()) {

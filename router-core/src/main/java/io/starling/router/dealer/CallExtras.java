@@ -13,29 +13,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What few calls have: a time limit, callees that did not take it, chunks that wait. It is apart so
- * that all other calls are small, since a node makes one for each call.
+ * State that few calls need, such as a timeout, rejections and parked chunks. It is a separate
+ * object to keep {@code PendingCall} small, because every call allocates one of those.
  *
- * <p>Threads: belongs to the caller's loop, but for the time limit of the callee, which is set
- * before the callee is offered the call.
+ * <p>Threads: belongs to the caller's loop, except for the forwarded timeout, which is set before
+ * the callee is offered the call.
  */
 final class CallExtras extends Timer {
 
-  /** As many callees are found in a list as fast as in a set. */
+  /** Up to this size, searching a list is as fast as searching a set. */
   private static final int LISTED_MAX = 8;
 
   private final PendingCall call;
 
-  /** The time limit that the callee keeps, in milliseconds; 0 when the router does. */
+  /** The timeout that the callee enforces, in milliseconds; 0 if the router does. */
   long forwardedTimeoutMillis;
 
-  /** Why callees did not take the call: the first reason that may pass, if there is one. */
+  /** Why callees rejected the call. The first temporary reason wins, if there is one. */
   @Nullable Rejection rejection;
 
-  /** Whether there was no room for the arguments, so that no other callee can get them. */
+  /** Whether the arguments were not kept for lack of memory, which prevents rerouting. */
   boolean unkept;
 
-  /** The call in a trace. */
   Span span = Span.NONE;
 
   /** Set if the realm has a circuit breaker for the procedure. */
@@ -53,7 +52,7 @@ final class CallExtras extends Timer {
   /** The memory of the {@link CallerSessionInfo}. */
   @Nullable Lease<?> sessionInfo;
 
-  /** Tells the service that handles the call when it ends. */
+  /** Notifies the service that handles the call when it ends. */
   @Nullable Runnable onEnd;
 
   private Collection<Callee> tried = List.of();
@@ -80,7 +79,7 @@ final class CallExtras extends Timer {
     if (tried.isEmpty()) {
       tried = new ArrayList<>(2);
     } else if (tried.size() == LISTED_MAX) {
-      // Each search for the next callee looks at those before: many may be busy at a time.
+      // Each choice of a callee searches this, and many callees can be busy at once.
       tried = new HashSet<>(tried);
     }
     tried.add(by);
@@ -112,12 +111,12 @@ final class CallExtras extends Timer {
     return taken;
   }
 
-  /** Returns the arguments that are kept, borrowed, or null. */
+  /** Returns the kept arguments, borrowed, or null. */
   @Nullable Payload kept() {
     return kept;
   }
 
-  /** Keeps the arguments for another callee, should this one be unavailable; takes a reference. */
+  /** Keeps the arguments for rerouting, and takes over their reference. */
   void keep(Payload payload) {
     kept = payload;
   }

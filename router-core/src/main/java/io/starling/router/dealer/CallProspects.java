@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells administrators who would get a call now: the registration that it leads to, and of each
- * callee why it would take no call, if so. Nothing is sent.
+ * Shows administrators how a call would be routed now: the matching registration, and why each
+ * callee would refuse it, if it would. No call is sent.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -65,7 +65,7 @@ final class CallProspects {
                 }));
   }
 
-  /** Answers with the callees of this node, each with its session and why it takes no call. */
+  /** Reports this node's callees, each with its session and its reason to refuse calls. */
   private void ofThisNode(ListCallees request, MetaCall call, Consumer<List<Prospect>> then) {
     Registration registration = match(request.uri());
     List<Question<Prospect>> questions = new ArrayList<>();
@@ -101,7 +101,7 @@ final class CallProspects {
     return rejection == null ? null : rejection.name().toLowerCase(Locale.ROOT);
   }
 
-  /** A callee of which its node says nothing cannot be reached. */
+  /** Merges the reports. A callee that no node has reported is shown as unreachable. */
   private static Map<String, Object> told(
       Registration registration, List<Prospect> here, List<Reply<List<Prospect>>> replies) {
     Map<Long, List<?>> reports = new LinkedHashMap<>();

@@ -9,13 +9,13 @@ import io.starling.wamp.message.Payload;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which calls may go on to another callee when the one that was invoked answers that it is
- * unavailable (WAMP, "Call Rerouting"), or is gone, and the arguments that are kept for it.
+ * Decides which calls can move to another callee when the invoked one is unavailable (WAMP, "Call
+ * Rerouting") or gone, and keeps their arguments for that.
  *
- * <p>Arguments are kept as long as their loop has room for them; a call whose arguments are not
- * kept is no less a call, but gets the callee's error.
+ * <p>Arguments are kept while their loop has room for them. Otherwise the call still runs, but gets
+ * the callee's error instead of being rerouted.
  *
- * <p>Threads: belongs to one loop, that of the caller.
+ * <p>Threads: belongs to the caller's loop.
  */
 final class CallRerouting {
 
@@ -26,8 +26,8 @@ final class CallRerouting {
   }
 
   /**
-   * Returns whether another callee may take the call when this one answers that it is unavailable:
-   * not once it has more than one chunk or progressive result.
+   * Returns whether the call can be rerouted if this callee is unavailable. It cannot if it is sent
+   * in chunks, or has had a progressive result.
    */
   boolean allows(PendingCall call, Callee callee) {
     CallExtras extras = call.extrasIfAny();
@@ -53,8 +53,8 @@ final class CallRerouting {
   }
 
   /**
-   * A callee is about to be offered a call: keeps the arguments if another one may need them, who
-   * may also come while the call is open.
+   * Called before an offer. Keeps the arguments if another callee may need them, including one that
+   * registers while the call is open.
    */
   void prepare(PendingCall call, Registration registration, Callee callee, Payload payload) {
     PolicyCall policy = call.policy();
@@ -94,13 +94,13 @@ final class CallRerouting {
     return taken;
   }
 
-  /** Returns the kept arguments, which are there until the call ends; null when there are none. */
+  /** Returns the kept arguments, valid until the call ends, or null. */
   @Nullable Payload kept(PendingCall call) {
     CallExtras extras = call.extrasIfAny();
     return extras == null ? null : extras.kept();
   }
 
-  /** The call has ended: what was kept of it is let go. */
+  /** Releases the kept arguments of an ended call. */
   void forget(PendingCall call) {
     CallExtras extras = call.extrasIfAny();
     Payload kept = extras == null ? null : extras.takeKept();

@@ -10,8 +10,8 @@ import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 
 /**
- * Records calls for traces: a call contains its hops to other nodes, and these or the call itself
- * an invocation.
+ * Creates the spans of calls. A call's span contains its hops to other nodes. An invocation's span
+ * is a child of the hop, or of the call if there is no hop.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -25,7 +25,7 @@ final class CallTrace {
     this.loop = loop;
   }
 
-  /** Begins a call, which may begin a trace. */
+  /** Begins a call's span, which can start a new trace. */
   Span call(Uri procedure, Told told) {
     return loop.tracer().equals(Tracer.NONE)
         ? Span.NONE
@@ -43,7 +43,7 @@ final class CallTrace {
     return new Call(request.request(), traced, request.procedure(), request.payload());
   }
 
-  /** Begins a hop to another node, or an invocation, of a call that has a trace. */
+  /** Begins the span of a hop or an invocation, if the call has a trace context. */
   Span part(OfferedCall call) {
     TraceContext parent =
         loop.tracer().equals(Tracer.NONE) ? null : TraceContext.of(call.told.attributes());

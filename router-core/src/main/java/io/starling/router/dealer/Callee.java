@@ -15,9 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One who can be invoked: a session's part in a registration, as all loops see it.
+ * One session's part in a registration, as all loops see it.
  *
- * <p>Threads: may be read anywhere; the load is counted by all loops.
+ * <p>Threads: may be read anywhere; all loops update the load.
  */
 abstract sealed class Callee permits LocalCallee, RemoteCallee {
 
@@ -31,16 +31,16 @@ abstract sealed class Callee permits LocalCallee, RemoteCallee {
     }
   }
 
-  /** The id that the callee was told. */
+  /** The registration id in the callee's REGISTERED. */
   final long registration;
 
-  /** The place among the callees of all nodes: who registered first has the least. */
+  /** Orders the callees of all nodes by registration time, lowest first. */
   final long order;
 
   final Uri uri;
   final RegisterOptions options;
 
-  /** What the callee says of its procedure, for people and programs; null for nothing. */
+  /** The callee's description of its procedure, or null. */
   volatile @Nullable Map<String, Object> description;
 
   /**
@@ -54,8 +54,8 @@ abstract sealed class Callee permits LocalCallee, RemoteCallee {
   /** The memory charged for a description that was set after REGISTER. */
   long descriptionBytes;
 
-  /** Calls offered and not ended; counted only where the choice of a callee depends on it. */
-  @SuppressWarnings("UnusedVariable") // Reached by LOAD.
+  /** Offered calls that have not ended; counted only for the least-loaded policies. */
+  @SuppressWarnings("UnusedVariable") // Accessed through LOAD.
   private int load;
 
   /** Copied on write. A callee has more than one only if its pattern spans several rules. */
@@ -71,7 +71,7 @@ abstract sealed class Callee permits LocalCallee, RemoteCallee {
     this.description = described(options);
   }
 
-  /** What options say of a procedure; null when they say nothing. */
+  /** Returns the description in the options, or null. */
   @SuppressWarnings("unchecked") // Only values read from a message get here: keys are strings.
   static @Nullable Map<String, Object> described(RegisterOptions options) {
     return options.attributes().get(Descriptions.OPTION) instanceof Map<?, ?> description
@@ -82,10 +82,10 @@ abstract sealed class Callee permits LocalCallee, RemoteCallee {
   /** Returns the session id. */
   abstract long session();
 
-  /** Returns who this is, for those who look on. */
+  /** Returns the callee's identity for observers. */
   abstract Party party();
 
-  /** Returns whether the session announced a feature for the role of a callee. */
+  /** Returns whether the session announced a feature for the callee role. */
   abstract boolean has(Feature feature);
 
   /** Returns this callee's circuit breaker for the calls that a rule covers. */
@@ -129,7 +129,7 @@ abstract sealed class Callee permits LocalCallee, RemoteCallee {
     }
   }
 
-  /** A call that was offered to it was rejected or has ended. */
+  /** Called when an offered call is rejected or ends. */
   final void unburdened() {
     if (isChosenByLoad()) {
       LOAD.getAndAdd(this, -1);

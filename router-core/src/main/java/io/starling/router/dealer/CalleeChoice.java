@@ -8,16 +8,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the callee of a shared registration (WAMP, "Shared Registration"). Round robin keeps the
- * callee it served last and not an index, so that one who leaves makes nobody skipped.
+ * Chooses the callee of a shared registration (WAMP, "Shared Registration"). Round robin remembers
+ * the last callee instead of an index, so that no callee is skipped when another one leaves.
  *
- * <p>Threads: belongs to one loop; each loop rotates by itself.
+ * <p>Threads: belongs to one loop; each loop rotates independently.
  */
 final class CalleeChoice {
 
   private static final int CURSORS_MAX = 100_000;
 
-  /** One for all callees, and one each for those of the node and of the zone. */
+  /** One cursor each for all callees, the node's callees and the zone's callees. */
   private static final long CURSORS_PER_SUBSET = 3;
 
   private static final class Cursor {
@@ -116,7 +116,7 @@ final class CalleeChoice {
     return cursor;
   }
 
-  /** Returns the place of the first callee that registered after one who may have left. */
+  /** Returns the index of the first callee after {@code lastOrder}, whose callee may have left. */
   private static int after(Registration registration, long lastOrder) {
     int low = 0;
     int high = registration.size();

@@ -9,10 +9,10 @@ import io.starling.wamp.message.Payload;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of calls to their callees: at once on this loop, by mail on another one, by a message on
- * another node. The way back is {@link CallerMail}.
+ * Delivers calls to callees: directly on this loop, by mail to another loop, or by message to
+ * another node. {@link CallerMail} delivers the answers.
  *
- * <p>Threads: belongs to one loop, that of the caller.
+ * <p>Threads: belongs to the caller's loop.
  */
 final class CalleeMail {
 
@@ -25,8 +25,7 @@ final class CalleeMail {
   }
 
   /**
-   * Returns whether a callee lives on this loop, so that it has answered when a method here
-   * returns.
+   * Returns whether a callee is on this loop, so that it takes or rejects an offer synchronously.
    */
   boolean isHere(Callee callee) {
     return callee instanceof LocalCallee local && local.home.loop() == loop;
@@ -35,11 +34,11 @@ final class CalleeMail {
   /**
    * Offers a call.
    *
-   * @return why the callee does not take it; null when it did, or when one elsewhere was asked,
-   *     whose answer comes to {@link Calls} or {@link Offers}
+   * @return why the callee rejects it; null if it took the call, or is on another loop or node. Its
+   *     reply then arrives at {@link Calls} or {@link Offers}
    */
   @Nullable Rejection offer(PendingCall call, Callee callee, Payload payload) {
-    // Not a switch: a test of one class is cheaper, and each call comes here.
+    // Hot path: one instanceof is cheaper than a switch.
     if (!(callee instanceof LocalCallee local)) {
       return nodes.offer(call, (RemoteCallee) callee, payload);
     }
@@ -55,7 +54,7 @@ final class CalleeMail {
   }
 
   /**
-   * Sends the next chunk to a callee that has taken the call; its payload's reference passes.
+   * Sends the next chunk to a callee that has taken the call. Takes over the payload's reference.
    *
    * @return false if the queue for the callee's node is full
    */
@@ -69,7 +68,7 @@ final class CalleeMail {
     };
   }
 
-  /** Tells the callee that the caller does not wait, with or without an INTERRUPT. */
+  /** Tells the callee that the caller has stopped waiting, optionally with an INTERRUPT. */
   void release(PendingCall call, Callee callee, @Nullable CancelMode interrupt) {
     switch (callee) {
       case LocalCallee local when local.home.loop() == loop ->
@@ -80,7 +79,7 @@ final class CalleeMail {
     }
   }
 
-  /** A call has its final answer: nothing that its callee still says to it counts. */
+  /** Ignores further answers from the remote callee of an ended call. */
   void forget(PendingCall call) {
     if (call.callee instanceof RemoteCallee remote) {
       nodes.forget(call, remote);

@@ -5,10 +5,10 @@ import io.starling.router.loop.Mail;
 import io.starling.wamp.message.Payload;
 
 /**
- * The way of answers to their callers: at once on this loop, by mail on another one, by a message
- * on another node.
+ * Delivers answers to callers: directly on this loop, by mail to another loop, or by message to
+ * another node.
  *
- * <p>Threads: belongs to one loop, that of the callee.
+ * <p>Threads: belongs to the callee's loop.
  */
 final class CallerMail {
 
@@ -20,9 +20,9 @@ final class CallerMail {
     this.nodes = nodes;
   }
 
-  /** Hands over an answer of the callee, whose payload is borrowed. */
+  /** Delivers a callee's answer, whose payload is borrowed. */
   void answer(OfferedCall call, Answer answer) {
-    // Not a switch: a test of one class is cheaper, and each answer comes here.
+    // Hot path: one instanceof is cheaper than a switch.
     if (!(call instanceof PendingCall pending)) {
       nodes.answer((RemoteCall) call, answer);
     } else if (pending.home.loop() == loop) {
@@ -33,7 +33,7 @@ final class CallerMail {
     }
   }
 
-  /** The callee's session left before it answered. */
+  /** Reports that the callee's session left before it answered. */
   void abandon(OfferedCall call) {
     switch (call) {
       case PendingCall pending when pending.home.loop() == loop -> pending.home.abandoned(pending);

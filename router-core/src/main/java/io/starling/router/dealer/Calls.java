@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open calls of the callers on one loop, from their {@linkplain CallAdmission admission} to
- * their one final answer.
+ * their single final answer.
  *
- * <p>Threads: belongs to one loop, that of the caller.
+ * <p>Threads: belongs to the caller's loop.
  */
 final class Calls {
 
@@ -57,7 +57,7 @@ final class Calls {
   /** Created for the first call that has a policy. */
   private @Nullable PolicyOffers policies;
 
-  /** Of the last answer: its call has ended by the time that a link refuses it. */
+  /** The last answered call. It has already ended if the link fails to send the answer. */
   private @Nullable Uri answeredProcedure;
 
   private long answeredSession;
@@ -143,7 +143,7 @@ final class Calls {
 
   // ------------------------------------------------------------------------- ending early
 
-  /** Handles CANCEL; of a call that is not open it is ignored. */
+  /** Handles CANCEL, and ignores it if the call is not open. */
   void cancel(Participant caller, Cancel request) {
     PendingCall call = caller.call(request.request());
     if (call == null || call.killed) {
@@ -186,19 +186,18 @@ final class Calls {
     return call.callee != null && call.callee.has(Feature.CALL_CANCELING);
   }
 
-  /** Releases the callee of an ended call, with an INTERRUPT if it takes one and has had none. */
+  /** Releases the callee of an ended call. Interrupts it, if possible and not yet done. */
   void giveUp(PendingCall call) {
     release(call, canInterrupt(call) && !call.killed ? CancelMode.KILLNOWAIT : null);
   }
 
-  /** Tells the callee that the caller does not wait, with or without an INTERRUPT. */
+  /** Tells the callee that the caller has stopped waiting, optionally with an INTERRUPT. */
   void release(PendingCall call, @Nullable CancelMode interrupt) {
     if (call.callee != null) {
       callees.release(call, call.callee, interrupt);
     }
   }
 
-  /** The call's time is over. */
   void timedOut(PendingCall call) {
     loop.count(Counter.CALL_TIMEOUTS);
     PolicyCall policy = call.policy();
@@ -239,7 +238,7 @@ final class Calls {
 
   // --------------------------------------------------------------------------- the answer
 
-  /** An answer of the callee. */
+  /** Handles an answer from the callee. */
   void answered(PendingCall call, Answer answer) {
     if (call.done) {
       return;
@@ -296,10 +295,7 @@ final class Calls {
     }
   }
 
-  /**
-   * Called when a RESULT or ERROR could not be sent as it is: the caller still gets its final
-   * answer.
-   */
+  /** Called when a RESULT or ERROR could not be sent. The caller gets a router error instead. */
   void undelivered(Participant caller, long request, SendResult why) {
     Error error = unsendable(request, why, "the result");
     PendingCall open = caller.call(request);
@@ -329,7 +325,7 @@ final class Calls {
             what + " has a value that its receiver's serializer cannot encode");
   }
 
-  /** The callee is gone: whether another one has the call now, which may be carried out twice. */
+  /** Retries a call whose callee is gone, so it may run twice. Returns false if it cannot. */
   private boolean goesOn(PendingCall call) {
     Callee gone = call.callee;
     return attempts.repeat(call, Cause.LOSS)
@@ -348,8 +344,8 @@ final class Calls {
   }
 
   /**
-   * Offers a call to the next callee of last resort, when one has nobody behind it who takes it.
-   * The caller gets the answer of the last one.
+   * Tries the next last-resort callee, such as a bridge, if this one has no available callee on its
+   * other side. The caller gets the last one's answer.
    */
   private boolean asksNextResort(PendingCall call, Answer answer) {
     Callee asked = call.callee;
@@ -380,10 +376,7 @@ final class Calls {
     }
   }
 
-  /**
-   * Called when the callee's node cannot be reached any more, and nobody knows whether the callee
-   * was invoked.
-   */
+  /** Called when the callee's node becomes unreachable. The callee may have been invoked. */
   void lost(PendingCall call, RemoteCallee callee) {
     invocationEnded(call, WampUris.NETWORK_FAILURE);
     if (!call.done && !goesOn(call)) {
@@ -397,7 +390,7 @@ final class Calls {
     }
   }
 
-  /** Called when the router failed while it carried the call or its answer. */
+  /** Called when an internal error occurred while routing the call or its answer. */
   void failed(PendingCall call) {
     if (!call.done) {
       finish(call, WampUris.INTERNAL_ERROR, "the router failed while it handled the call");
@@ -413,7 +406,7 @@ final class Calls {
     }
   }
 
-  /** Gives the call its final answer, an error of the router. */
+  /** Ends the call with a router error. */
   void finish(PendingCall call, Uri error, String text) {
     finish(call, error, Payload.of(text));
   }

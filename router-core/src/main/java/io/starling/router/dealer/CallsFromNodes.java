@@ -28,8 +28,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of other nodes that callees of this loop have, in all realms: by node and by the number
- * that the node gave them.
+ * The calls from other nodes to this loop's callees in all realms, by node and call number.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -43,19 +42,18 @@ public final class CallsFromNodes {
   private final Loop loop;
   private final Map<RemoteNode, LongMap<RemoteCall>> open = new HashMap<>();
 
-  /** Makes an empty collection for a loop. */
   public CallsFromNodes(Loop loop) {
     this.loop = loop;
   }
 
   /**
-   * Offers a call to a callee, or says why not.
+   * Offers a call to a callee, or sends a rejection.
    *
-   * @param callee whose registration is named, null when it is not there any more
+   * @param callee the addressed session, null if it has ended
    */
   public void offered(RemoteNode from, Offered offer, @Nullable Participant callee) {
     if (!from.isReachable()) {
-      return; // It was on its way here when the node was forgotten, and nobody waits for it.
+      return; // The link ended while the offer was in flight, so no caller is waiting.
     }
     Rejection rejection = take(from, offer, callee);
     if (rejection != null) {
@@ -79,7 +77,7 @@ public final class CallsFromNodes {
     if (callee.isDetached && call.isOfTask()) {
       return Rejection.GONE; // The caller's node has not heard of it yet.
     }
-    // Known before the callee is invoked, since an INVOCATION that cannot be sent ends it at once.
+    // Add it first, because an INVOCATION that cannot be sent ends the call immediately.
     calls.put(call.number, call);
     Rejection rejection = callee.home.take(call, callee, offer.payload());
     if (rejection != null) {
@@ -95,7 +93,7 @@ public final class CallsFromNodes {
     reject(from, offer, Rejection.OVER_BUDGET);
   }
 
-  /** The next chunk of a call. */
+  /** Delivers the next chunk of a call. */
   public void continued(RemoteNode from, Continued message) {
     RemoteCall call = find(from, message.call());
     LocalCallee callee = call == null ? null : call.taker;
@@ -104,7 +102,7 @@ public final class CallsFromNodes {
     }
   }
 
-  /** Called when the caller does not wait any more, or wants the callee interrupted. */
+  /** Called when the caller has stopped waiting, or wants the callee interrupted. */
   public void released(RemoteNode from, long number, @Nullable CancelMode interrupt) {
     RemoteCall call = find(from, number);
     if (call != null) {
@@ -125,7 +123,7 @@ public final class CallsFromNodes {
     return calls == null ? null : calls.get(number);
   }
 
-  /** A node cannot be reached any more: the callees that work for its callers are interrupted. */
+  /** Interrupts the callees that work for the callers of an unreachable node. */
   public void forget(RemoteNode node) {
     LongMap<RemoteCall> calls = open.remove(node);
     if (calls != null) {
@@ -170,13 +168,13 @@ public final class CallsFromNodes {
     }
   }
 
-  /** The callee's session left before it answered. */
+  /** Fails a call whose callee left before it answered. */
   void abandon(RemoteCall call) {
     Departure departure = Departure.of(call.taker);
     fail(call.node, call.number, departure.error(), departure.payload());
   }
 
-  /** Called when the router failed while it handled an offer. */
+  /** Called after an internal error in handling an offer. */
   public void failed(RemoteNode from, Offered offer) {
     RemoteCall call = find(from, offer.call());
     if (call != null) {
@@ -190,7 +188,7 @@ public final class CallsFromNodes {
         Payload.of("the router failed while it handled the call"));
   }
 
-  /** Gives a call an error in the callee's place. */
+  /** Sends an error on the callee's behalf. */
   private void fail(RemoteNode node, long call, Uri error, Payload payload) {
     node.sendPaced(loop.index(), new Failed(call, ErrorDetails.DEFAULT, error, payload));
   }

@@ -30,15 +30,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open calls of this loop that callees of other nodes have, in all realms. Each has a number
- * that both nodes know it by. An answer to a number that is gone is late and ignored: so a call has
- * one final answer, whatever dies.
+ * This loop's open calls to callees on other nodes, in all realms. Both nodes identify a call by
+ * its number. A late answer finds no such number and is ignored, so each call gets one final
+ * answer, whatever fails.
  *
  * <p>Threads: belongs to one loop.
  */
 public final class CallsToNodes {
 
-  /** Somebody who waits for the answers of a node that gets no new calls. */
+  /** An action that waits until a draining node has answered all calls. */
   private static final class Waiting {
     private final RemoteNode node;
     private final Runnable then;
@@ -55,17 +55,16 @@ public final class CallsToNodes {
   private final List<Waiting> waiting = new ArrayList<>();
   private final LinkNumbers numbers = new LinkNumbers(number -> open.get(number) != null);
 
-  /** Makes an empty collection for a loop. */
   public CallsToNodes(Loop loop) {
     this.loop = loop;
   }
 
-  /** Returns the number of the loop that has numbered a call. */
+  /** Returns the index of the loop that chose a call's number. */
   public static int loopOf(long call) {
     return LinkOrder.loopOf(call);
   }
 
-  /** Offers a call; its answer comes later, or the reason why the callee cannot be asked now. */
+  /** Sends an offer, whose reply comes later. Returns why it cannot be sent, or null. */
   @Nullable Rejection offer(PendingCall call, RemoteCallee callee, Payload payload) {
     RemoteNode node = callee.node;
     if (!node.takesCalls()) {
@@ -115,12 +114,12 @@ public final class CallsToNodes {
     return isSent;
   }
 
-  /** Tells the callee's node that the caller does not wait. */
+  /** Tells the callee's node that the caller has stopped waiting. */
   void release(PendingCall call, RemoteCallee callee, @Nullable CancelMode interrupt) {
     callee.node.sendPaced(loop.index(), new Released(call.invocation, callee.session(), interrupt));
   }
 
-  /** A callee has nothing to do with a call any more; without effect when that is known. */
+  /** Stops tracking a call to a remote callee. Idempotent. */
   void forget(PendingCall call, RemoteCallee callee) {
     if (open.get(call.invocation) == call) {
       open.remove(call.invocation);
@@ -142,9 +141,9 @@ public final class CallsToNodes {
   }
 
   /**
-   * Runs something when a node has answered all calls of this loop.
+   * Runs an action when a node has answered all calls of this loop.
    *
-   * @param node takes no new calls any more
+   * @param node a node that no longer takes new calls
    */
   public void whenAnswered(RemoteNode node, Runnable then) {
     Waiting added = new Waiting(node, then);
@@ -161,7 +160,7 @@ public final class CallsToNodes {
     }
   }
 
-  /** A callee's node cannot be reached any more: its calls get an error, or another callee. */
+  /** Fails or reroutes the calls to an unreachable node. */
   public void forget(RemoteNode node) {
     List<PendingCall> lost = new ArrayList<>();
     open.forEach(
@@ -216,7 +215,7 @@ public final class CallsToNodes {
         new Answer.Success(new Yield(message.call(), message.options(), message.payload())));
   }
 
-  /** Called when the callee has an error, or its node has one in its place. */
+  /** Called for an error from the callee, or from its node on its behalf. */
   public void failed(Failed message) {
     answered(
         message.call(),

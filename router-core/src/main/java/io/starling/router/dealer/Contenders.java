@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Callees of other nodes that contradict an older registration, such as a second {@code single}
- * one: their own node is about to withdraw them, and nobody calls them meanwhile. There are some
- * after a split of the cluster only.
+ * Remote callees that conflict with an older registration, such as a second {@code single} callee.
+ * They get no calls, and their own node is about to withdraw them. They occur only after a network
+ * partition.
  *
  * <p>Threads: belongs to the realm's write section.
  */
@@ -45,7 +45,7 @@ final class Contenders {
         });
   }
 
-  /** Takes out those for a procedure, the oldest first. */
+  /** Removes and returns a procedure's contenders, oldest first. */
   List<RemoteCallee> take(RegisterOptions options, Uri uri) {
     List<RemoteCallee> taken = callees.isEmpty() ? null : callees.remove(new Key(options, uri));
     if (taken == null) {

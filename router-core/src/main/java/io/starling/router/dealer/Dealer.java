@@ -40,15 +40,13 @@ public final class Dealer {
   private final Invocations invocations;
 
   /**
-   * Makes the dealer of a realm on a loop.
+   * Creates the dealer of a realm on a loop.
    *
    * @param meta the procedures that the router answers itself; the dealer adds its own
-   * @param events publishes what happens to registrations
-   * @param written what administrators say of procedures
+   * @param events publishes the registration meta events
+   * @param written the descriptions that administrators have stored
    * @param policies the call policies of all realms
-   * @param toNodes the calls that callees of other nodes have
-   * @param fromNodes the calls of other nodes
-   * @param siblings the realm's dealers by loop, this one included once it is made
+   * @param siblings the realm's dealers by loop, including this one once it is constructed
    */
   public Dealer(
       Loop loop,
@@ -85,9 +83,8 @@ public final class Dealer {
   }
 
   /**
-   * Takes up that callees of another node have come or gone, in the table that all dealers of a
-   * realm share; from any thread. Where two nodes have registered what only one may, the younger
-   * registration ends.
+   * Applies another node's added and removed callees to the table that a realm's dealers share;
+   * from any thread. If two nodes have conflicting registrations, the newer one ends.
    *
    * @param siblings the realm's dealers by loop
    */
@@ -130,7 +127,7 @@ public final class Dealer {
     registrations.unregister(callee, request);
   }
 
-  /** Ends a registration of a session of this loop; false when it has ended already. */
+  /** Ends a registration of a session of this loop. Returns false if it has already ended. */
   boolean revoke(LocalCallee callee, @Nullable String reason) {
     return registrations.revoke(callee, reason);
   }
@@ -138,14 +135,14 @@ public final class Dealer {
   /**
    * Ends the registrations and waiting calls that are no longer allowed.
    *
-   * @return how many were looked at
+   * @return how many were checked
    */
   public int revokeForbidden(Participant session, Predicate<AccessRequest> isRevoked) {
     return registrations.revokeForbidden(session, isRevoked)
         + (calls.hasPolicies() ? calls.policies().revokeForbidden(session, isRevoked) : 0);
   }
 
-  /** Returns how long calls took; to be read from any thread. */
+  /** Returns the call durations, which any thread can read. */
   public CallTimes callTimes() {
     return calls.ended().times();
   }
@@ -155,7 +152,7 @@ public final class Dealer {
     admission.call(caller, request);
   }
 
-  /** Handles a call of the router itself, which needs no right. */
+  /** Handles a call from the router itself, without a permission check. */
   public void callFromInside(Participant caller, Call request) {
     admission.callFromInside(caller, request);
   }
@@ -185,12 +182,12 @@ public final class Dealer {
     invocations.error(callee, message);
   }
 
-  /** Takes back an INVOCATION that could not be sent. */
+  /** Handles an INVOCATION that could not be sent. */
   public void undeliveredInvocation(Participant callee, long invocation, SendResult why) {
     invocations.undelivered(callee, invocation, why);
   }
 
-  /** Takes back a RESULT or ERROR that could not be sent. */
+  /** Handles a RESULT or ERROR that could not be sent. */
   public void undeliveredAnswer(Participant caller, long call, SendResult why) {
     calls.undelivered(caller, call, why);
   }

@@ -6,7 +6,7 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
-/** What a caller is told when the callee's session ends before it has answered. */
+/** The caller's error when the callee's session ends before it has answered. */
 record Departure(Uri error, Payload payload) {
 
   private static final Departure OF_CALLEE =
@@ -18,7 +18,7 @@ record Departure(Uri error, Payload payload) {
       new Departure(
           WampUris.CANCELED, Errors.leftOrderly("the callee left, and may have executed the call"));
 
-  /** A callee of last resort is the way to other callees, which are still there. */
+  /** A last-resort callee only forwards calls, so the real callees still exist. */
   private static final Departure OF_LAST_RESORT =
       new Departure(
           WampUris.NETWORK_FAILURE,

@@ -13,10 +13,9 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what has become of calls: how long they took, which errors callers got, and which calls
- * were slow.
+ * Records the durations and errors of ended calls, and reports slow ones.
  *
- * <p>Threads: belongs to one loop, that of the caller; {@link #times} may be read anywhere.
+ * <p>Threads: belongs to the caller's loop; {@link #times} may be read anywhere.
  */
 final class EndedCalls {
 
@@ -37,7 +36,7 @@ final class EndedCalls {
     return times;
   }
 
-  /** Adds a call that was never open. */
+  /** Counts a call that was refused before it was opened. */
   void addRefused(Participant caller, Uri procedure, Uri error) {
     addUntimed(caller, error);
     if (measured.isSelected(procedure)) {
@@ -45,7 +44,7 @@ final class EndedCalls {
     }
   }
 
-  /** Adds the error of a call whose time is not counted here. */
+  /** Counts an error without recording a duration. */
   void addUntimed(Participant caller, Uri error) {
     loop.counters().addCallError(error);
     caller.peer.callFailed();

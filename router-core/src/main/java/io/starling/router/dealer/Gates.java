@@ -70,7 +70,7 @@ final class Gates {
     ask(callee, gate);
   }
 
-  /** Has a queue advanced when one of some callees has room. */
+  /** Advances a queue as soon as one of these callees has room. */
   void notifyOf(Registration callees, CallQueue queue) {
     for (int i = 0; i < callees.size(); i++) {
       Gate gate = find(callees.callee(i));

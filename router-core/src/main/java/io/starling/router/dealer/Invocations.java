@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The callee's side of calls on one loop: INVOCATION, INTERRUPT, YIELD and the callee's ERROR.
  *
- * <p>Threads: belongs to one loop, that of the callee.
+ * <p>Threads: belongs to the callee's loop.
  */
 final class Invocations {
 
@@ -61,7 +61,7 @@ final class Invocations {
     return rules.settings().uri();
   }
 
-  /** Returns why a callee takes no call now, whatever call it is; null when it does. */
+  /** Returns why a callee currently refuses all calls, or null if it accepts them. */
   @Nullable Rejection refusal(LocalCallee callee) {
     Peer peer = callee.participant.peer;
     if (!callee.active || !peer.isOpen()) {
@@ -76,7 +76,7 @@ final class Invocations {
     return null;
   }
 
-  /** Takes an offered call, or says why not. */
+  /** Invokes the callee and returns null, or returns why it rejects the call. */
   @Nullable Rejection take(OfferedCall call, LocalCallee callee, Payload payload) {
     Rejection refusal = refusal(callee);
     if (refusal != null) {
@@ -141,7 +141,7 @@ final class Invocations {
     return call.invocation != 0 && callee.participant.invocation(call.invocation) == call;
   }
 
-  /** The caller does not wait for the callee, or wants it interrupted. */
+  /** Called when the caller has stopped waiting, or wants the callee interrupted. */
   void release(OfferedCall call, LocalCallee callee, @Nullable CancelMode interrupt) {
     if (!isInvoked(call, callee)) {
       return;
@@ -220,8 +220,8 @@ final class Invocations {
   }
 
   /**
-   * Returns an error whose URI is none with a valid one: in many libraries the text of an exception
-   * takes the place of the URI. It goes first in the arguments.
+   * Converts an error with an invalid URI to a runtime error, with that string as its first
+   * argument. Many libraries send an exception's message instead of a URI.
    */
   private Error named(Error message) {
     List<Object> args = new ArrayList<>();
@@ -234,7 +234,7 @@ final class Invocations {
         kwargs = loop.payloads().kwargs(message.payload(), bound);
       }
     } catch (ProtocolViolation _) {
-      // What has no values is left out; the text says what the callee meant.
+      // Omit an unparsable payload; the string still describes the error.
     }
     return new Error(
         MessageType.INVOCATION,
@@ -244,7 +244,7 @@ final class Invocations {
         Payload.of(args, kwargs));
   }
 
-  /** Returns the open invocation of an id; one that has ended is ignored, one never sent is not. */
+  /** Returns an open invocation, or null. An id that was never sent is a protocol violation. */
   private static @Nullable OfferedCall invoked(Participant participant, long id, String message) {
     OfferedCall call = participant.invocation(id);
     if (call == null && !participant.wasInvoked(id)) {
@@ -277,8 +277,8 @@ final class Invocations {
   }
 
   /**
-   * Called when an INVOCATION could not be sent: the caller gets an ERROR, and earlier chunks are
-   * in vain.
+   * Called when an INVOCATION could not be sent. The caller gets an ERROR, and a callee that has
+   * earlier chunks is interrupted.
    */
   void undelivered(Participant participant, long id, SendResult why) {
     OfferedCall call = participant.invocation(id);
@@ -307,7 +307,7 @@ final class Invocations {
     }
   }
 
-  /** The caller's node takes this for an answer. */
+  /** Records the loss here, because the caller's node sees only an ordinary answer. */
   private void tellOfAbandoned(OfferedCall call, Participant callee) {
     Departure departure = Departure.of(call.taker);
     Error error =

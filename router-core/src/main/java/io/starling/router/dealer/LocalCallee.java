@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A callee whose session is on this node.
  *
- * <p>Threads: what is final may be read anywhere; the rest belongs to the callee's home loop.
+ * <p>Threads: final fields may be read anywhere; the rest belongs to the callee's home loop.
  */
 final class LocalCallee extends Callee {
 
@@ -24,13 +24,13 @@ final class LocalCallee extends Callee {
   /** Where invocations of this callee are handled. */
   final Invocations home;
 
-  /** Whether the callee is of last resort, which is how a bridge registers. */
+  /** Whether this is a last-resort callee, which is how a bridge registers. */
   final boolean isBridge;
 
   /** Whether the callee still takes part in the registration. */
   boolean active = true;
 
-  /** Whether the other nodes were told that it is gone. Guarded by the realm's write section. */
+  /** Whether its removal was announced to other nodes. Guarded by the realm's write section. */
   boolean isWithdrawn;
 
   /**
@@ -94,7 +94,7 @@ final class LocalCallee extends Callee {
     return vacancies;
   }
 
-  /** Takes a call with its arguments, of so many octets. */
+  /** Counts a new invocation whose arguments have this size. */
   void invoked(int bytes, long now) {
     open++;
     if (vacancies != null) {
@@ -103,7 +103,7 @@ final class LocalCallee extends Callee {
     traffic().addMessage(Measure.CALLS, bytes, now);
   }
 
-  /** A call has ended after so many nanoseconds. */
+  /** Counts the end of an invocation; {@code time} is its duration in nanoseconds. */
   void finished(long time, boolean isAnswered, long now) {
     open--;
     if (vacancies != null) {
@@ -126,7 +126,7 @@ final class LocalCallee extends Callee {
     }
   }
 
-  /** Returns what counts its calls; made with the first one. */
+  /** Returns its traffic counters, which are created lazily. */
   private Traffic traffic() {
     Traffic present = traffic;
     if (present == null) {

@@ -8,19 +8,19 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call as its callee's loop sees it, wherever the caller is.
+ * A call from a local or remote caller, as the callee's loop sees it.
  *
- * <p>Threads: what is final, and what is set before an offer, may be read by the callee's loop; the
- * rest belongs to the callee's loop.
+ * <p>Threads: the callee's loop may read the final fields, and the fields that are set before an
+ * offer. It owns the rest.
  */
 abstract sealed class OfferedCall permits PendingCall, RemoteCall {
 
   final Uri procedure;
 
-  /** When the call came to this node, in nanoseconds. */
+  /** When the call arrived at this node, in nanoseconds. */
   final long begun;
 
-  /** Set before an offer: what the callee is told beside the payload. */
+  /** Set before an offer: the details for the INVOCATION. */
   Told told;
 
   /** Set before an offer: whether the callee may send progressive results. */
@@ -30,14 +30,12 @@ abstract sealed class OfferedCall permits PendingCall, RemoteCall {
   boolean continued;
 
   /**
-   * The invocation id, 0 while there is none. While a callee of another node has the call, the
-   * caller's loop keeps the number here that the two nodes know it by.
+   * The invocation id, or 0 if there is none. For a remote callee, the caller's loop stores the
+   * call's number on the link here instead.
    */
   long invocation;
 
-  /**
-   * The invocation in a trace, or meanwhile the hop to the callee's node; as {@link #invocation}.
-   */
+  /** The invocation's span, or the hop's span for a remote callee; like {@link #invocation}. */
   Span part = Span.NONE;
 
   /** The round of the callee's loop in which the callee was invoked. */
@@ -46,10 +44,10 @@ abstract sealed class OfferedCall permits PendingCall, RemoteCall {
   /** When the callee was invoked, in nanoseconds of its loop. */
   long invokedAt;
 
-  /** How long the callee had the call, in nanoseconds; the greatest number until it answers. */
+  /** How long the callee had the call, in nanoseconds; the maximum value until it answers. */
   long ofCallee = Long.MAX_VALUE;
 
-  /** Who took the call. */
+  /** The callee that took the call. */
   @Nullable LocalCallee taker;
 
   OfferedCall(Uri procedure, Told told, long begun) {
@@ -58,16 +56,16 @@ abstract sealed class OfferedCall permits PendingCall, RemoteCall {
     this.told = told;
   }
 
-  /** Returns who calls, as far as this node knows. */
+  /** Returns the caller, as far as this node knows it. */
   abstract Party from();
 
   /** Returns whether more chunks may follow the first. */
   abstract boolean isProgressive();
 
-  /** Returns the time limit that the callee keeps, in milliseconds, or 0. */
+  /** Returns the timeout that the callee enforces, in milliseconds, or 0. */
   abstract long forwardedTimeoutMillis();
 
-  /** Called when the callee has nothing to do with the call any more. */
+  /** Called when the invocation has ended. */
   abstract void ended();
 
   /** Returns whether the call is the attempt of a task. */

@@ -15,7 +15,7 @@ public final class OfferingSnapshot {
   private final List<Callee> keptOut;
 
   /**
-   * Makes a snapshot.
+   * Creates a snapshot.
    *
    * @param registrations visits an immutable table
    * @param keptOut the callees that are announced, but have lost a conflict

@@ -13,10 +13,10 @@ import io.starling.wamp.message.WampUris;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the callee that takes a call: offers it to one after the other, each at most once, and goes
- * on when one elsewhere did not take it or one that was invoked is unavailable.
+ * Finds a callee for a call. It tries each callee at most once, and moves to the next one if a
+ * callee rejects the offer, or is invoked and answers that it is unavailable.
  *
- * <p>Threads: belongs to one loop, that of the caller.
+ * <p>Threads: belongs to the caller's loop.
  */
 final class Offers {
 
@@ -47,8 +47,8 @@ final class Offers {
   }
 
   /**
-   * Offers a call to one callee after the other until one on this loop takes it, one elsewhere is
-   * asked, or none is left.
+   * Tries callees until one on this loop takes the call, an offer is sent to another loop or node,
+   * or none is left.
    */
   void offer(PendingCall call, Registration registration, Payload payload) {
     while (true) {
@@ -124,15 +124,15 @@ final class Offers {
   }
 
   /**
-   * The specification wants call canceling announced as well; deployed callees that send progress
-   * often announce progressive results alone.
+   * The specification also requires {@code call_canceling}, but deployed callees often announce
+   * only progressive results.
    */
   private boolean mayProgress(Callee callee) {
     return callee.has(Feature.PROGRESSIVE_CALL_RESULTS)
         && (!rules.settings().strictRoles() || callee.has(Feature.CALL_CANCELING));
   }
 
-  /** Called when a callee elsewhere did not take the call. */
+  /** Called when a callee on another loop or node has rejected the call. */
   void rejected(PendingCall call, Callee callee, Rejection rejection, Payload payload) {
     if (call.done) {
       return;
@@ -158,7 +158,7 @@ final class Offers {
     }
   }
 
-  /** Offers a call whose callee is unavailable to the others of the same registration. */
+  /** Offers a call whose callee is unavailable to the registration's other callees. */
   void reroute(PendingCall call, Callee callee) {
     if (!retry(call, callee, Cause.REFUSAL)) {
       finishRejected(call);
@@ -166,8 +166,7 @@ final class Offers {
   }
 
   /**
-   * Offers the call to another callee; false when there is none, and the call is then left without
-   * an answer.
+   * Offers the call to another callee. Returns false, without answering the call, if there is none.
    */
   boolean retry(PendingCall call, Callee callee, Cause cause) {
     Registration registration = procedures.find(callee.options, callee.uri);

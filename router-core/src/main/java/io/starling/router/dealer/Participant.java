@@ -13,11 +13,11 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the dealer keeps of a session: its calls as a caller, its registrations and invocations as a
- * callee. The maps appear with their first entry, since most sessions have one role only.
+ * The dealer's state for a session: its calls as a caller, and its registrations and invocations as
+ * a callee. The maps are created lazily, because most sessions have only one role.
  *
- * <p>Threads: belongs to the session's home loop, but for {@link #peer} whose identity may be read
- * anywhere.
+ * <p>Threads: belongs to the session's home loop, except for {@link #peer}, whose identity may be
+ * read anywhere.
  */
 public final class Participant {
 
@@ -39,7 +39,6 @@ public final class Participant {
   private long endedHighest;
   private int endedCount;
 
-  /** Makes the state of a session without calls and registrations. */
   public Participant(Peer peer) {
     this.peer = peer;
   }
@@ -57,8 +56,8 @@ public final class Participant {
   }
 
   /**
-   * Returns whether this id belonged to a call with progressive invocations that ended lately:
-   * chunks of it may still arrive and are discarded (WAMP, "Progressive Call Invocations").
+   * Returns whether this id belonged to a recently ended progressive call. Its chunks can still
+   * arrive, and are discarded (WAMP, "Progressive Call Invocations").
    */
   public boolean hasEndedProgressive(long request) {
     if (endedProgressive != null && request <= endedHighest) {
@@ -100,7 +99,7 @@ public final class Participant {
     ended(call.request, call.options);
   }
 
-  /** Remembers that a call has its final answer, if chunks of it may still be under way. */
+  /** Remembers an ended progressive call, because its chunks may still be in flight. */
   public void ended(long request, CallOptions options) {
     if (!options.progress()) {
       return;
@@ -174,7 +173,7 @@ public final class Participant {
     return lastInvocation;
   }
 
-  /** Returns the number of invocations that it works on. */
+  /** Returns the number of open invocations. */
   public int invocationCount() {
     return invocations == null ? 0 : invocations.size();
   }
@@ -211,7 +210,7 @@ public final class Participant {
     return registrations == null ? null : registrations.get(id);
   }
 
-  /** Notes that the session ends on purpose, which the callers of its open invocations are told. */
+  /** Marks the session's end as orderly, which the callers of its open invocations see. */
   public void retire() {
     registrations().forEach(callee -> callee.isRetiring = true);
   }

@@ -24,12 +24,11 @@ import org.jspecify.annotations.Nullable;
  *      +-- rejected by all --> done
  * </pre>
  *
- * <p>Threads: what is final is readable anywhere; everything else here belongs to the caller's
- * loop.
+ * <p>Threads: final fields may be read anywhere; the rest belongs to the caller's loop.
  */
 final class PendingCall extends OfferedCall {
 
-  /** Where the call is owned. */
+  /** The owner of the call, on the caller's loop. */
   final Calls home;
 
   final Participant caller;
@@ -38,7 +37,7 @@ final class PendingCall extends OfferedCall {
   /** The options of the first CALL: those of later chunks are ignored. */
   final CallOptions options;
 
-  /** Whether the caller or the realm wants it told who calls. */
+  /** Whether the caller or the realm asks to disclose the caller. */
   final boolean disclosed;
 
   /** The callee that was offered the call last. */
@@ -60,8 +59,9 @@ final class PendingCall extends OfferedCall {
   boolean progressed;
 
   /**
-   * Made on the caller's loop when it is needed. The callee's loop may see it or not when that is
-   * behind the offer: what it reads of it was set before, or is what it is without.
+   * Created lazily on the caller's loop. The callee's loop may not see an instance that is created
+   * after the offer. That is safe: the fields that it reads were set before, or have their
+   * defaults.
    */
   private @Nullable CallExtras extras;
 
@@ -83,7 +83,7 @@ final class PendingCall extends OfferedCall {
     return caller.peer.party();
   }
 
-  /** Returns who answers, or was to. */
+  /** Returns the last callee that was offered the call, or the router if there is none. */
   Party answerer() {
     return callee == null ? Party.ROUTER : callee.party();
   }
@@ -157,7 +157,7 @@ final class PendingCall extends OfferedCall {
     return Boolean.TRUE.equals(options.attributes().get(CallPolicy.CANCEL_WAITING_ONLY));
   }
 
-  /** Returns what few calls have; made when it is not there. */
+  /** Returns the extras, and creates them if necessary. */
   CallExtras extras() {
     CallExtras present = extras;
     if (present == null) {
@@ -167,12 +167,10 @@ final class PendingCall extends OfferedCall {
     return present;
   }
 
-  /** Returns what few calls have, or null. */
   @Nullable CallExtras extrasIfAny() {
     return extras;
   }
 
-  /** Returns the call in a trace. */
   Span span() {
     CallExtras present = extras;
     return present == null ? Span.NONE : present.span;
@@ -185,7 +183,7 @@ final class PendingCall extends OfferedCall {
     return present == null ? 0 : present.forwardedTimeoutMillis;
   }
 
-  /** The caller's loop learns of it by the answer. */
+  /** Does nothing, because the answer informs the caller's loop. */
   @Override
   void ended() {}
 
@@ -205,19 +203,19 @@ final class PendingCall extends OfferedCall {
     return present != null && present.wasRejectedBy(candidate);
   }
 
-  /** Returns the reason why a callee did not take the call, the first that counts, or null. */
+  /** Returns the most relevant reason why callees rejected the call, or null. */
   @Nullable Rejection rejection() {
     CallExtras present = extras;
     return present == null ? null : present.rejection;
   }
 
-  /** Notes that the callee was invoked and is unavailable; what others said before counts less. */
+  /** Notes that the callee was invoked and is unavailable. This replaces earlier reasons. */
   void decline(Callee by) {
     extras().reject(by, Rejection.DECLINED);
     extras().rejection = Rejection.DECLINED;
   }
 
-  /** Takes the parked chunks out; each has a reference to its payload that passes over. */
+  /** Removes the parked chunks, and transfers ownership of their payloads. */
   List<Chunk> takeParked() {
     CallExtras present = extras;
     return present == null ? List.of() : present.takeParked();

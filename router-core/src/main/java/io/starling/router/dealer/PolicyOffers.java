@@ -441,8 +441,9 @@ final class PolicyOffers extends Timer {
   }
 
   /**
-   * A queue that stands for longer than a call can wait is no burst. Calls that have used half of
-   * their time are then shed, so that callees work only on calls that can still succeed.
+   * A queue that stays non-empty for longer than a call can wait is overloaded, not just absorbing
+   * a burst. Calls that have used half of their time are then shed, so that callees work only on
+   * calls that can still succeed.
    */
   private boolean isOverloaded(CallQueue queue, PolicyCall state) {
     long limit = state.waitNanos();

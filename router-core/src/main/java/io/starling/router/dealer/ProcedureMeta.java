@@ -30,17 +30,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedures {@code starling.procedure...}: what there is to call, and what it is good for. A
- * caller is told only of what it may call, so these need no right.
+ * The procedures {@code starling.procedure...}, which list and describe procedures. A caller sees
+ * only those that it may call, so these need no grant.
  *
  * <p>Threads: belongs to one loop.
  */
 final class ProcedureMeta {
 
-  /** What a version is of. */
+  /** The inputs of the list. A change to any of them raises the version. */
   private record Seen(long procedures, long rights, Map<?, ?> written, Map<?, ?> topics) {
 
-    @SuppressWarnings("ReferenceEquality") // Another state is another map, which is quick to see.
+    @SuppressWarnings("ReferenceEquality") // Each change yields a new map, so identity is enough.
     boolean isSame(Seen other) {
       return procedures == other.procedures
           && rights == other.rights
@@ -54,10 +54,10 @@ final class ProcedureMeta {
   private final Descriptions written;
   private final PolicyLookup policies;
 
-  /** What callers are told of a procedure, if they may call it. */
+  /** A procedure's entry in the list, for callers that may call it. */
   private record Entry(Uri uri, Map<String, Object> told) {}
 
-  /** All entries of a version: many may ask for them when it is new. */
+  /** The cached entries of one version, because many callers may ask after a change. */
   private record Listed(long version, List<String> prefixes, List<Entry> entries) {}
 
   private Services services = Services.NONE;
@@ -65,7 +65,7 @@ final class ProcedureMeta {
   private long version;
 
   /**
-   * Weak, because nothing pays for the prefixes, or for the descriptions of callees that have left.
+   * Weak, because the prefixes and the descriptions of departed callees are charged to no account.
    */
   private WeakReference<Listed> lastListed = new WeakReference<>(null);
 
@@ -86,11 +86,11 @@ final class ProcedureMeta {
         this::setDescription);
   }
 
-  // ------------------------------------------------------------------------------- to tell
+  // ------------------------------------------------------------------------------- listing
 
   /**
-   * Lists what is described, and with {@code prefix}, a text or a list of them, all procedures that
-   * begin so. With {@code since} the list is left out when it is still the one of that version.
+   * Lists the described procedures, and all that start with {@code prefix}, a string or a list of
+   * strings. If {@code since} is the current version, the list is omitted.
    */
   private void list(MetaCall call) {
     boolean isAgain = call.keyword("since") != null;
@@ -105,7 +105,7 @@ final class ProcedureMeta {
     }
   }
 
-  /** Returns another number when the list may be another one. */
+  /** Returns a number that rises whenever the list may have changed. */
   private long version() {
     Uri realm = rules.settings().uri();
     Seen present =
@@ -136,7 +136,7 @@ final class ProcedureMeta {
         page -> then.accept(page.stream().map(Entry::told).toList()));
   }
 
-  /** Returns all procedures that somebody is told of, by their URIs. */
+  /** Returns the entries sorted by URI, before the permission check. */
   private List<Entry> entries(List<String> prefixes) {
     long now = version();
     Listed listed = lastListed.get();
@@ -248,11 +248,9 @@ final class ProcedureMeta {
     return told;
   }
 
-  // ------------------------------------------------------------------------------- to say
+  // ------------------------------------------------------------------------------- setting
 
-  /**
-   * Lets a callee describe a procedure that it has registered, or with no description forget it.
-   */
+  /** Sets the description of a procedure that the caller has registered, or removes it. */
   private void setDescription(MetaCall call) {
     Uri uri = Uri.of(call.text(0));
     LocalCallee callee = callee(call.caller(), uri);
@@ -271,7 +269,7 @@ final class ProcedureMeta {
     call.result();
   }
 
-  @SuppressWarnings("NullAway") // A dict may have nulls, which custom attributes do not tell.
+  @SuppressWarnings("NullAway") // A dict can contain nulls, which the attribute type omits.
   private static @Nullable Map<String, Object> asValues(
       @Nullable Map<String, @Nullable Object> given) {
     return given;

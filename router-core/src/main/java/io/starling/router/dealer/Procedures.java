@@ -28,8 +28,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registrations of a realm, those of other nodes among them: an immutable snapshot that every
- * loop reads without a lock, swapped in the realm's short write section.
+ * A realm's local and remote registrations. Every loop reads an immutable snapshot without a lock,
+ * and changes replace it in the realm's short write section.
  *
  * <p>Threads: safe for all.
  */
@@ -38,7 +38,8 @@ public final class Procedures {
   /**
    * All registrations.
    *
-   * @param lastResorts those of callees of last resort, by URI; others may have the same URI
+   * @param lastResorts the registrations of last-resort callees; an ordinary one can have the same
+   *     URI
    */
   private record Snapshot(
       PatternTable<Registration> byUri,
@@ -49,7 +50,7 @@ public final class Procedures {
     static final Snapshot EMPTY =
         new Snapshot(PatternTable.empty(), PatternTable.empty(), PersistentMap.empty(), 0);
 
-    /** Returns the same, of which something is told otherwise. */
+    /** Returns the same tables with a new version, after a callee's details have changed. */
     Snapshot next() {
       return new Snapshot(byUri, lastResorts, byId, version + 1);
     }
@@ -66,7 +67,7 @@ public final class Procedures {
       }
     }
 
-    /** Sets what there is of a URI: a registration in place of another, or of none. */
+    /** Adds, replaces or removes the registration of a URI. Null stands for none. */
     Snapshot replace(@Nullable Registration old, @Nullable Registration next) {
       PersistentMap<Long, Registration> ids = byId;
       for (int i = 0; old != null && i < old.size(); i++) {
@@ -113,10 +114,10 @@ public final class Procedures {
   private volatile Snapshot snapshot = Snapshot.EMPTY;
 
   /**
-   * Makes an empty table.
+   * Creates an empty table.
    *
    * @param writeSection the lock of the realm's write section
-   * @param nodes is told of the callees of this node
+   * @param nodes announces this node's callees
    * @param decidesAccess selects the procedures whose calls no pattern registration gets
    */
   public Procedures(
@@ -140,7 +141,7 @@ public final class Procedures {
     return measured;
   }
 
-  /** Does something that shall have one order with all other changes of the realm. */
+  /** Runs work under the realm's lock, which orders it with all other changes. */
   void inWriteSection(Runnable work) {
     synchronized (writeSection) {
       work.run();
@@ -152,7 +153,7 @@ public final class Procedures {
     return realm;
   }
 
-  /** Returns a greater number when anything has changed. */
+  /** Returns a number that rises with every change. */
   public long version() {
     return snapshot.version;
   }
@@ -169,7 +170,7 @@ public final class Procedures {
     return snapshot.find(options, uri);
   }
 
-  /** Hands all registrations to a consumer, in no particular order. */
+  /** Visits all registrations, in no particular order. */
   void forEach(Consumer<Registration> consumer) {
     snapshot.forEach(consumer);
   }
@@ -206,7 +207,7 @@ public final class Procedures {
         : best;
   }
 
-  /** Returns whether a call of a procedure finds somebody; from any thread. */
+  /** Returns whether any registration matches a procedure; from any thread. */
   public boolean isRegistered(Uri procedure) {
     return match(procedure) != null;
   }
@@ -217,7 +218,7 @@ public final class Procedures {
     return registration != null && registration.isDetached();
   }
 
-  /** Returns the present form of a registration, or null when it is gone. */
+  /** Returns the current state of a registration, or null if it has ended. */
   @Nullable Registration get(long id) {
     return snapshot.byId.get(id);
   }
@@ -285,7 +286,7 @@ public final class Procedures {
     return present.has(participant) ? "already registered by this session: " + present.uri : null;
   }
 
-  /** Removes a callee, and the registration with the last. */
+  /** Removes a callee, and its registration if it was the last one. */
   void remove(LocalCallee callee) {
     synchronized (writeSection) {
       take(callee);
@@ -299,7 +300,7 @@ public final class Procedures {
     callee.isWithdrawn = true;
   }
 
-  /** Takes up what a callee says of its procedure now; null for nothing. */
+  /** Sets and announces a callee's description; null removes it. */
   void describe(LocalCallee callee, @Nullable Map<String, Object> description) {
     synchronized (writeSection) {
       callee.description = description;
@@ -325,7 +326,7 @@ public final class Procedures {
    * conflict with it are detached. Call it in the write section, just before {@link #add}. Other
    * nodes do the same when they hear of the new callee.
    *
-   * @return the callees of this node that have to go
+   * @return the local callees to evict
    */
   List<LocalCallee> makeRoom(RegisterOptions options, Uri uri) {
     Registration present = find(options, uri);
@@ -416,11 +417,11 @@ public final class Procedures {
   // ------------------------------------------------------------------------ callees of other nodes
 
   /**
-   * Takes up that callees of another node have come or gone. Where they contradict others, which
-   * happens when two nodes did not hear of each other, the older ones stay, unless only the newer
-   * ones are connected or have {@code force_reregister}.
+   * Applies another node's added and removed callees. Conflicts arise when two nodes register
+   * without knowing of each other. The older callees then win, unless only the newer ones are
+   * connected or have {@code force_reregister}.
    *
-   * @return the callees of this node that have to go
+   * @return the local callees to evict
    */
   List<LocalCallee> install(RemoteNode owner, List<Offering> come, List<Offering> gone) {
     List<LocalCallee> losers = new ArrayList<>();
@@ -491,7 +492,9 @@ public final class Procedures {
     }
   }
 
-  /** Nobody has to wait for a node that is gone until its callees have been swept. */
+  /**
+   * Removes an unreachable node's callees early, so that REGISTER need not wait for the cleanup.
+   */
   private void dropUnreachable(RegisterOptions options, Uri uri) {
     Registration present = find(options, uri);
     for (int i = 0; present != null && i < present.size(); i++) {
@@ -505,7 +508,7 @@ public final class Procedures {
     return present.policy == options.invoke() && present.policy != InvocationPolicy.SINGLE;
   }
 
-  /** Takes a callee out; when the registration ends with it, one that was kept out may come in. */
+  /** Removes a callee. If that ends the registration, contenders can take over. */
   private void take(Callee callee) {
     if (callee instanceof RemoteCallee remote) {
       remote.release();
@@ -519,7 +522,7 @@ public final class Procedures {
     }
   }
 
-  /** Takes out what a node had that cannot be reached any more. */
+  /** Removes the callees of an unreachable node. */
   public void forget(RemoteNode owner) {
     List<RemoteCallee> lost = new ArrayList<>();
     forEach(

@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A registration of a realm: what the routing snapshot knows of it. Immutable; a change of callees
- * makes a new one.
+ * A registration in a realm's routing snapshot. Immutable; a change of callees creates a new one.
  *
- * <p>Its id is the one that its oldest callee was told, and so is that of the others, unless two
- * nodes registered it before they heard of each other: then it goes by the other ids as well.
+ * <p>Its id is the oldest callee's id. The other callees have the same id, unless two nodes
+ * registered the procedure without knowing of each other. It can then be found by each of their
+ * ids.
  */
 final class Registration {
 
@@ -28,10 +28,10 @@ final class Registration {
   final MatchPolicy match;
   final InvocationPolicy policy;
 
-  /** Whether it counts only for procedures that no other registration has. */
+  /** Whether it applies only to procedures that no other registration matches. */
   final boolean isLastResort;
 
-  /** When the first callee came, in milliseconds since 1970. */
+  /** When the first callee registered, in milliseconds since 1970. */
   final long created;
 
   /** In order of registration; never empty. */
@@ -82,7 +82,7 @@ final class Registration {
     return callees[index];
   }
 
-  /** Returns the callee that is a session, or null. */
+  /** Returns a session's callee, or null. */
   @Nullable Callee find(long session) {
     for (Callee callee : callees) {
       if (callee.session() == session) {
@@ -106,9 +106,7 @@ final class Registration {
     return false;
   }
 
-  /**
-   * Returns what is said of the procedure by the first of its callees that says something, or null.
-   */
+  /** Returns the description from the first callee that has one, or null. */
   @Nullable Map<String, Object> description() {
     for (Callee callee : callees) {
       Map<String, Object> description = callee.description;

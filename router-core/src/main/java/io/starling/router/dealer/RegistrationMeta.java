@@ -67,7 +67,7 @@ final class RegistrationMeta {
         this::removeCallee);
   }
 
-  /** Returns a registration as clients are told of it. */
+  /** Returns a registration's details for the meta API. */
   static Map<String, Object> details(Registration registration) {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("id", registration.id);
@@ -82,7 +82,7 @@ final class RegistrationMeta {
     return rules.sight(call.caller(), Action.CALL, call.procedure());
   }
 
-  /** Answers with the id of what is found by the URI that the call names, if it may be known. */
+  /** Answers with the registration id for the call's URI, if the caller may see it. */
   private void answer(
       MetaCall call, MatchPolicy match, BiFunction<MatchPolicy, Uri, @Nullable Registration> by) {
     Uri uri = Uri.of(call.text(0));

@@ -200,7 +200,7 @@ final class Registrations {
     participant.peer.refuse(rules.settings().uri(), request, refusal);
   }
 
-  /** Running invocations may still be answered. */
+  /** Handles UNREGISTER. Running invocations may still be answered. */
   void unregister(Participant participant, Unregister request) {
     LocalCallee callee = participant.registration(request.registration());
     if (callee == null) {
@@ -245,7 +245,7 @@ final class Registrations {
     }
   }
 
-  /** Ends the registrations that are no longer allowed; returns how many were looked at. */
+  /** Ends the registrations that are no longer allowed, and returns how many it checked. */
   int revokeForbidden(Participant participant, Predicate<AccessRequest> isRevoked) {
     List<LocalCallee> callees = participant.registrations();
     for (LocalCallee callee : callees) {
@@ -261,8 +261,8 @@ final class Registrations {
   /**
    * Ends a registration of a session of this loop; running invocations may still be answered.
    *
-   * @param reason a text for people, or null
-   * @return whether it was there
+   * @param reason a human-readable message, or null
+   * @return false if it had already ended
    */
   boolean revoke(LocalCallee callee, @Nullable String reason) {
     if (!callee.active) {
@@ -285,7 +285,7 @@ final class Registrations {
     }
   }
 
-  /** Withdraws what a leaving session had registered. */
+  /** Removes the registrations of a leaving session. */
   void withdraw(Participant participant) {
     for (LocalCallee callee : participant.registrations()) {
       if (callee.isBridge) {

@@ -20,7 +20,7 @@ final class RemoteCall extends OfferedCall {
 
   final RemoteNode node;
 
-  /** What the caller's node calls it. */
+  /** The call's number, chosen by the caller's node. */
   final long number;
 
   /** Cancelled with mode kill: the callee was interrupted, and its answer is awaited. */
@@ -43,8 +43,8 @@ final class RemoteCall extends OfferedCall {
   }
 
   /**
-   * Drops the custom attributes once the callee has them, because nothing on this node pays for
-   * them. A progressive call repeats them in each chunk.
+   * Drops the custom attributes once the callee has them, because no account on this node is
+   * charged for them. A progressive call repeats them in each chunk.
    */
   void invoked() {
     if (!progressive) {

@@ -17,7 +17,7 @@ final class RemoteCallee extends Callee {
 
   final RemoteNode node;
 
-  /** When the first callee of its registration came, in milliseconds since 1970. */
+  /** When its registration's first callee registered, in milliseconds since 1970. */
   final long created;
 
   private final long session;
@@ -37,8 +37,8 @@ final class RemoteCallee extends Callee {
     update(offering);
   }
 
-  /** Takes over what can change while the callee is registered. */
-  @SuppressWarnings("ReferenceEquality") // A later description is kept besides the first.
+  /** Updates the description and the detached flag from a new announcement. */
+  @SuppressWarnings("ReferenceEquality") // A later description is kept in addition to the first.
   void update(Offering offering) {
     description = described(offering.options());
     isDetached = offering.options().attributes().containsKey(DETACHED);

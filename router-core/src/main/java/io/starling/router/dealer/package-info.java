@@ -1,9 +1,9 @@
 /**
  * Remote procedure calls.
  *
- * <p>The caller's loop owns a call: its timer, its cancel and its one final answer. The callee's
- * loop numbers the invocation and keeps only which call it belongs to. Every call item that is
- * posted is answered, also by a callee that is gone.
+ * <p>The caller's loop owns a call: its timeout, its cancellation and its single final answer. The
+ * callee's loop assigns the invocation id, and only maps it to the call. Every posted offer gets a
+ * reply, even if the callee is gone.
  *
  * <p>Start here: {@link io.starling.router.dealer.Dealer}, {@link
  * io.starling.router.dealer.PendingCall}, {@link io.starling.router.dealer.Procedures}.
