@@ -33,7 +33,7 @@ final class GapExchange {
 
   private static final int GAPS_PER_REPLY = 500;
 
-  /** The other node hands out each gap once, so a late reply must still be taken. */
+  /** The other node reports each gap only once, so a late reply must still be accepted. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   /** How long counts are kept for a node that does not return. */

@@ -27,9 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the sessions of this loop to one other node, their guardian, which publishes their
- * testaments and tells that they have left if this node dies. While the guardian has not answered,
- * changes gather, so many sessions are few messages.
+ * Reports this loop's sessions to one other node, their guardian. If this node dies, the guardian
+ * publishes their testaments and leave events. Changes are batched while a report is in flight.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -85,7 +84,7 @@ final class GuardedSessions {
     }
   }
 
-  /** Called when there is another node. */
+  /** Called for each linked node. */
   void linked(RemoteNode node) {
     if (guardian == null) {
       choose();
@@ -96,7 +95,7 @@ final class GuardedSessions {
         replies -> Reply.results(replies).forEach(this::revive));
   }
 
-  /** This node was taken for dead: who is still here has to be told so. */
+  /** Announces the remaining sessions again, after this node was wrongly declared dead. */
   private void revive(List<Long> ids) {
     for (long id : ids) {
       Session session = sessions.find(id);
@@ -106,14 +105,14 @@ final class GuardedSessions {
     }
   }
 
-  /** A node cannot be reached any more. */
+  /** Replaces the guardian if it is this unreachable node. */
   void forget(RemoteNode node) {
     if (node.equals(guardian)) {
       choose();
     }
   }
 
-  /** Chooses another guardian, which has to be told everything. */
+  /** Chooses another guardian, and reports all sessions to it. */
   private void choose() {
     guardian = candidates().min(Comparator.comparingInt(this::distance)).orElse(null);
     untold.clear();
@@ -134,7 +133,7 @@ final class GuardedSessions {
     return guardian != null && distance(node) < distance(guardian);
   }
 
-  /** Spreads the sessions of all nodes and loops over all others. */
+  /** A distance on the ring of node tags, which spreads the guardians over the cluster. */
   private int distance(RemoteNode node) {
     return Math.floorMod(node.tag() - loop.nodes().tag() - 1 - loop.index(), 1 << 12);
   }

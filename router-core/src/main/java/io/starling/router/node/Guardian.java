@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What this node would have to tell of the sessions of other nodes if those died. A node tells its
- * sessions to one other node, loop by loop, and begins anew with another one when it has lost that;
- * the greater epoch holds then.
+ * Stores other nodes' sessions, in order to announce their ends if their node dies. Each loop
+ * reports to one guardian. If it loses that guardian, it starts again with another one in a higher
+ * epoch, and the highest epoch wins.
  *
  * <p>Threads: safe for all.
  */
@@ -25,7 +25,6 @@ public final class Guardian {
   private final Map<Source, Book> books = new HashMap<>();
   private final Map<Source, List<Long>> mourned = new HashMap<>();
 
-  /** Makes one that knows no session. */
   public Guardian() {}
 
   /** Applies another node's report. */
@@ -42,7 +41,7 @@ public final class Guardian {
     }
   }
 
-  /** Returns the epochs of what a node has told, by loop. */
+  /** Returns the epochs of a process's reports, by loop. */
   synchronized Map<Long, Long> epochs(UUID process) {
     Map<Long, Long> epochs = new HashMap<>();
     books.forEach(
@@ -55,9 +54,9 @@ public final class Guardian {
   }
 
   /**
-   * Takes the sessions of a node that has died, to tell of their ends.
+   * Removes the sessions of a dead node, and returns those whose ends this node must announce.
    *
-   * @param others the epochs of what it has told to other nodes, by loop
+   * @param others the epochs of its reports to other nodes, by loop
    */
   synchronized List<GuardedSession> mourn(UUID process, Map<Long, Long> others) {
     List<GuardedSession> left = new ArrayList<>();
@@ -74,13 +73,13 @@ public final class Guardian {
     return left;
   }
 
-  /** Takes out whose ends were told though their node, which asks, is alive. */
+  /** Removes and returns the sessions that were declared dead, although their node is alive. */
   synchronized List<Long> revive(UUID process, long loop) {
     List<Long> sessions = mourned.remove(new Source(process, loop));
     return sessions == null ? List.of() : sessions;
   }
 
-  /** Forgets what a node has told, which has ended its sessions itself. */
+  /** Discards the reports of a node that has ended its sessions itself. */
   public synchronized void forget(UUID process) {
     books.keySet().removeIf(source -> source.process.equals(process));
     mourned.keySet().removeIf(source -> source.process.equals(process));

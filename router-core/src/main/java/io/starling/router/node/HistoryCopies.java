@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has other nodes keep what durable histories of this one have, and keeps what theirs have.
+ * Replicates this node's durable histories to other nodes, and stores their replicas.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -38,7 +38,7 @@ final class HistoryCopies {
     this.storage = storage;
   }
 
-  /** Returns the nodes that can keep copies now; from any thread. */
+  /** Returns the nodes that can store replicas now; from any thread. */
   List<RemoteNode> nodes() {
     return loop.nodes().nodes().stream().filter(RemoteNode::isReachable).toList();
   }
@@ -48,7 +48,7 @@ final class HistoryCopies {
     return loop.nodes().isWhole();
   }
 
-  /** Sends a copy; see {@link HistoryStorage.Copier#copy}. */
+  /** Sends events to a replica; see {@link HistoryStorage.Copier#copy}. */
   void copy(RemoteNode to, Copy copy, LongConsumer then) {
     requests
         .in(copy.realm())
@@ -61,7 +61,7 @@ final class HistoryCopies {
             });
   }
 
-  /** Keeps a copy of another node. */
+  /** Stores replicated events from another node. */
   void keep(CopyEvents request, Sender from, Consumer<Long> reply) {
     if (realms.apply(from.realm()) == null) {
       reply.accept(HistoryStorage.REFUSED);

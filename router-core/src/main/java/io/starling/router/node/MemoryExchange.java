@@ -32,18 +32,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes over the retained events that another node has and this one has missed.
+ * Fetches the retained events that this node has missed from another node.
  *
  * <pre>
  *   which realms have any?         ---------->
  *                                  <----------  realms, with the sum of each one's digest
  *   my digest of a realm, a topic  ---------->
- *                                  <----------  events behind the topic that are not in the digest
- *                                  <----------  what was forgotten, and the topic to go on with
+ *                                  <----------  events after the topic that are not in the digest
+ *                                  <----------  tombstones, and the topic to continue after
  * </pre>
  *
- * <p>All nodes get the first question at once. Events are fetched from one node after the other, so
- * what several have comes once.
+ * <p>All nodes get the first question at once. Events are fetched from one node at a time, so an
+ * event that several nodes have is sent once.
  *
  * <p>A node that was offline while a realm was deleted and created again holds the old realm's
  * events until its store catches up. So the question names the realm's incarnation, and a node with
@@ -79,9 +79,9 @@ final class MemoryExchange {
   // -------------------------------------------------------------------------------- asking
 
   /**
-   * Takes over what a node has in all realms.
+   * Fetches a node's retained events in all realms.
    *
-   * @param then is told whether the node has answered
+   * @param then takes whether the node has answered
    */
   void meet(RemoteNode node, Consumer<Boolean> then) {
     requests.askWithin(
@@ -124,7 +124,7 @@ final class MemoryExchange {
     takeOver(task, task.realms.get().iterator());
   }
 
-  /** Returns the realms in which this node lacks something; none without a reply. */
+  /** Returns the realms whose checksums differ from this node's; none without a reply. */
   private List<Uri> others(RetainedSums.@Nullable All sums) {
     List<Uri> others = new ArrayList<>();
     if (sums != null) {
@@ -220,7 +220,7 @@ final class MemoryExchange {
 
   RetainedSums.All summaries() {
     for (Uri kept : nodes.histories().retained().realms()) {
-      LocalRealm _ = realms.apply(kept); // Nobody may have used it yet.
+      LocalRealm _ = realms.apply(kept); // Opens the realm, which may still be unused.
     }
     List<RetainedSums.OfRealm> summaries = new ArrayList<>();
     for (Realm realm : nodes.realms()) {

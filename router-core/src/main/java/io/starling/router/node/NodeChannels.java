@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Serves the {@link NodeChannel}s on one loop. A message is a question whose answer is ignored, so
- * a node of any version tolerates it.
+ * Serves the {@link NodeChannel}s on one loop. A message is sent as a request whose reply is
+ * ignored, so a node of any version tolerates it.
  *
  * <p>Threads: {@link #open} and {@link #offer} are safe for all, and the others belong to the loop.
  */

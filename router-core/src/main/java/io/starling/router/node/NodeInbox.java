@@ -64,9 +64,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes what other nodes say to whom it concerns: events to brokers, calls to callees, answers to
- * callers. What concerns another loop goes on to it by mail, so that all from one session to
- * another keeps its order.
+ * Dispatches the messages from other nodes: events to brokers, calls to callees, and answers to
+ * callers. A message for another loop is forwarded by mail, which preserves the order between any
+ * two sessions.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -95,9 +95,9 @@ public final class NodeInbox {
   final EventFences fences;
 
   /**
-   * Makes the inbox of a loop.
+   * Creates the inbox of a loop.
    *
-   * @param realms finds the part of a realm on this loop, null when there is no such realm
+   * @param realms finds a realm's part on this loop; null if there is no such realm
    */
   NodeInbox(
       OtherNodes nodes, Loop loop, Sessions sessions, Function<Uri, @Nullable LocalRealm> realms) {
@@ -147,12 +147,12 @@ public final class NodeInbox {
     served.add(Ping.class, (_, _, reply) -> post(_ -> reply.accept(new Done())));
   }
 
-  /** Returns what the loop has open with other nodes. */
+  /** Returns the loop's open calls and requests with other nodes. */
   public RemoteCalls calls() {
     return calls;
   }
 
-  /** Posts something to the loop; from any thread. */
+  /** Posts work to the loop; from any thread. */
   void post(Consumer<NodeInbox> work) {
     Loop.postFromOutside(loop, () -> work.accept(this), 0);
   }
@@ -239,7 +239,7 @@ public final class NodeInbox {
     }
   }
 
-  /** Returns the realm that another node means; null if this node has none or another one. */
+  /** Resolves a cluster name; null if this node lacks the realm or has another incarnation. */
   private @Nullable LocalRealm realm(Uri name) {
     LocalRealm known = byClusterName.get(name);
     if (known != null) {
@@ -304,14 +304,14 @@ public final class NodeInbox {
         : null;
   }
 
-  /** Answers for a message that was not handled because of a bug. */
+  /** Fails an offered call whose handling hit an internal error. */
   public void failed(RemoteNode from, NodeMessage message) {
     if (message instanceof Offered offered) {
       calls.incoming().failed(from, offered);
     }
   }
 
-  /** A node cannot be reached any more. */
+  /** Cleans up after a node has become unreachable. */
   void forget(RemoteNode node) {
     calls.forget(node);
     intakes.forget(node);

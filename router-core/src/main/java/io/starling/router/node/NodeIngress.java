@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has whoever brings events in wait for slow subscribers of other nodes as well.
+ * Makes the sender of a batch of events also wait for slow subscribers on other nodes.
  *
  * <pre>
  *   events with the number of a batch         ---------->  delivered
@@ -34,7 +34,7 @@ final class NodeIngress {
   private final Loop loop;
   private final NodeRequests requests;
 
-  /** What other nodes have not asked about yet. */
+  /** The batches from other nodes whose {@code KeepUp} request has not arrived yet. */
   private final Map<Key, IngressBatch> open = new HashMap<>();
 
   NodeIngress(Loop loop, NodeRequests requests) {
@@ -79,7 +79,7 @@ final class NodeIngress {
             new Key(from, ingressWait.intake()), _ -> new IngressBatch(ingressWait));
   }
 
-  /** Answers when the subscribers of this node keep up. */
+  /** Replies once this node's subscribers have caught up with the batch. */
   void keepUp(KeepUp request, Sender from, Consumer<Done> reply) {
     IngressBatch ingressBatch = open.remove(new Key(from.node(), request.batch()));
     if (ingressBatch == null) {
@@ -89,7 +89,7 @@ final class NodeIngress {
     }
   }
 
-  /** A node cannot be reached any more. */
+  /** Discards the batches of an unreachable node. */
   void forget(RemoteNode node) {
     open.keySet().removeIf(key -> key.from.equals(node));
   }

@@ -24,9 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does for the sessions of a node that has died what it cannot do any more: publishes their
- * testaments and tells that they have left. Several nodes may have been their guardian; the last
- * one is who does it.
+ * Publishes the testaments and leave events of a dead node's sessions. If the sessions have had
+ * several guardians, only the latest one does this.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -53,7 +52,7 @@ final class OrphanedSessions {
     this.realms = realms;
   }
 
-  /** A process of another node is known to be dead. */
+  /** Handles the confirmed death of another node's process. */
   void mourn(UUID process) {
     if (guardian.epochs(process).isEmpty()) {
       return;
@@ -70,7 +69,7 @@ final class OrphanedSessions {
     return latest;
   }
 
-  /** Tells of some ends and lets the loop go on to other work before it tells of more. */
+  /** Ends the sessions in batches, and lets the loop do other work in between. */
   private void bury(Iterator<GuardedSession> left) {
     for (int i = 0; i < WARDS_AT_ONCE && left.hasNext(); i++) {
       bury(left.next());

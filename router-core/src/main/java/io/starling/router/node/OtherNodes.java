@@ -26,10 +26,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has each loop do its part when something becomes of another node. What is to be done once, the
- * first loop does.
+ * Passes the state changes of other nodes to each loop. The first loop does the work that is needed
+ * only once.
  *
- * <p>Threads: safe for all, once it has all loops.
+ * <p>Threads: safe for all, once all loops are added.
  */
 public final class OtherNodes implements NodeListener {
 
@@ -40,7 +40,7 @@ public final class OtherNodes implements NodeListener {
   private volatile SessionPeers sessionPeers = SessionPeers.NONE;
 
   /**
-   * Makes one without loops.
+   * Creates an instance without loops.
    *
    * @param realms the realms that this node uses
    */
@@ -51,7 +51,7 @@ public final class OtherNodes implements NodeListener {
   /**
    * Adds the next loop.
    *
-   * @param local finds the part of a realm on the loop, null when there is no such realm
+   * @param local finds a realm's part on the loop; null if there is no such realm
    */
   public NodeInbox add(Loop loop, Sessions sessions, Function<Uri, @Nullable LocalRealm> local) {
     NodeInbox inbox = new NodeInbox(this, loop, sessions, local);
@@ -72,7 +72,7 @@ public final class OtherNodes implements NodeListener {
     return guardian;
   }
 
-  /** Says who keeps the histories that outlive the node, which are copied from now on. */
+  /** Sets the storage of durable histories, and starts their replication. */
   public void keepHistories(HistoryStorage storage) {
     histories = storage;
     storage.copyBy(
@@ -99,7 +99,7 @@ public final class OtherNodes implements NodeListener {
     return inboxes.get(Math.floorMod(uri.hashCode(), inboxes.size()));
   }
 
-  /** Sets what keeps client sessions. The first loop publishes its testaments. */
+  /** Sets the keeper of client sessions. The first loop publishes its testaments. */
   public SessionPeers.Services keepSessions(SessionPeers peers) {
     sessionPeers = peers;
     return inboxes.getFirst().sessionServices;
@@ -147,12 +147,12 @@ public final class OtherNodes implements NodeListener {
     };
   }
 
-  /** Returns who keeps the histories that outlive the node. */
+  /** Returns the storage of durable histories. */
   public HistoryStorage histories() {
     return histories;
   }
 
-  /** Takes over what other nodes remember of a realm that this one has begun to use. */
+  /** Fetches the retained events of a newly opened realm from other nodes. */
   public void opened(Uri realm) {
     inboxes.getFirst().post(inbox -> inbox.exchange.opened(realm));
   }

@@ -43,7 +43,8 @@ final class SessionServices implements SessionPeers.Services {
           if (local != null && local.clusterName().equals(realm)) {
             local.execute(new RouterPeer(Ids.MAX, local, client), testament);
           }
-          // The session keeps the will until then, for a crash. A client limits its own wait.
+          // The session keeps its will until then, in case of a crash. A client limits its own
+          // wait.
           fences.afterDelivery(realm, then);
         },
         0);

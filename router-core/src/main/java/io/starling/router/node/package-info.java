@@ -1,11 +1,11 @@
 /**
- * What concerns other nodes of a cluster: whom their messages are for, what this node takes over
- * from them, and what becomes of the sessions of a node that dies.
+ * Handles other cluster nodes: dispatches their messages, fetches missed events from them, and ends
+ * the sessions of a dead node.
  *
  * <p>Start here: {@link io.starling.router.node.OtherNodes}, {@link
  * io.starling.router.node.NodeInbox}.
  *
- * <p>Threads: everything belongs to one loop, but for {@link io.starling.router.node.OtherNodes}
+ * <p>Threads: everything belongs to one loop, except for {@link io.starling.router.node.OtherNodes}
  * and {@link io.starling.router.node.Guardian}.
  */
 @NullMarked

@@ -35,7 +35,6 @@ public final class CallPolicies {
   private final List<Deleted> deleted = new ArrayList<>();
   private long changes;
 
-  /** Creates a table without policies. */
   public CallPolicies() {}
 
   /** Replaces a realm's policies, none of which is paused. */
@@ -46,7 +45,7 @@ public final class CallPolicies {
   /**
    * Replaces a realm's policies.
    *
-   * @param policies of two with the same URI and match, the first applies
+   * @param policies if two have the same URI and match policy, the first applies
    * @param paused the names of the policies that match no call, but keep their counts
    */
   public synchronized void set(Uri realm, List<CallPolicy> policies, Set<String> paused) {
@@ -82,7 +81,7 @@ public final class CallPolicies {
     return new Active(policy, counts);
   }
 
-  /** A new policy continues the counts of a deleted namesake only if calls still wait under it. */
+  /** A new policy inherits the counts of a deleted one of that name only if calls still wait. */
   private PolicyCounts countsForNew(Uri realm, String name) {
     return deleted().stream()
         .filter(it -> it.realm.equals(realm) && it.name.equals(name))

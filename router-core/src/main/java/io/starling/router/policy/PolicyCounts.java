@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /**
- * What the loops of one node count for a policy. A call is counted on its caller's node.
+ * A policy's counters, shared by the loops of one node. A call is counted on its caller's node.
  *
  * <p>Threads: safe for all.
  */
@@ -52,7 +52,6 @@ public final class PolicyCounts {
   private final RetryBudget retryBudget = new RetryBudget();
   private final AtomicInteger starvedQueues = new AtomicInteger();
 
-  /** Creates counts of zero. */
   public PolicyCounts() {
     for (Event event : Event.values()) {
       events.put(event, new LongAdder());

@@ -36,7 +36,7 @@ public final class RetryBudget {
   private long moves;
   private long earlierMoves;
 
-  /** The most calls that were running at a loss in this period. */
+  /** The peak number of running calls when a callee was lost in this period. */
   private long mostRunning;
 
   private long earlierMostRunning;

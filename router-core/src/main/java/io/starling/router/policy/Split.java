@@ -72,7 +72,7 @@ public final class Split {
     return routes;
   }
 
-  /** Returns the label value of each variant; that of {@link #OTHERS} is empty. */
+  /** Returns the label value of each variant. It is empty for {@link #OTHERS}. */
   public List<String> variants() {
     return variants;
   }

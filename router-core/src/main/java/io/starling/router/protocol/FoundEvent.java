@@ -5,11 +5,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * An event that was found in the history of a node.
+ * An event that was found in a node's history.
  *
- * @param position its place among the events of all nodes
- * @param bytes about how many it takes
- * @param dict what clients are told of it; empty when the answer has no room for it
+ * @param position its position among the events of all nodes
+ * @param bytes its approximate size
+ * @param dict the event as clients get it; empty if the reply has no room for it
  */
 public record FoundEvent(long position, long bytes, Optional<Map<?, ?>> dict) {
 

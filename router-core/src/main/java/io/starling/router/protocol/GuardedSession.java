@@ -15,10 +15,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What another node has to know of a session to tell of its end.
+ * The data that a guardian node needs to announce a session's end.
  *
- * @param testaments what is to be published then, as PUBLISH. Each has the format of its payload,
- *     so that an MQTT will keeps its bytes
+ * @param testaments encoded PUBLISH messages. Each has the format of its payload, so that an MQTT
+ *     will keeps its bytes
  * @param clusterName identifies the realm's incarnation
  * @param clientId of an MQTT session
  */
@@ -39,12 +39,12 @@ public record GuardedSession(
     return clusterName.equals(currentClusterName);
   }
 
-  /** About how many bytes the testaments take. */
+  /** Returns the approximate size of the testaments. */
   public long bytes() {
     return testaments.stream().mapToLong(bytes -> bytes.length).sum();
   }
 
-  /** Returns who the client was, as far as others can tell. */
+  /** Rebuilds the client's identity from the reported fields. */
   public Principal principal() {
     Set<String> groups = new HashSet<>(roles);
     Rights rights = isVouched ? Rights.vouched(subject, groups) : new Rights(subject, groups);
@@ -57,7 +57,7 @@ public record GuardedSession(
     return clientId == null ? principal : principal.withClientId(clientId);
   }
 
-  /** Returns the testaments, of which each borrows its bytes. */
+  /** Decodes the testaments, which borrow this record's bytes. */
   public List<Publish> testaments(Serializers serializers) {
     return testaments.stream()
         .map(bytes -> (Publish) serializers.of(formatOf(bytes)).read(Unpooled.wrappedBuffer(bytes)))

@@ -15,12 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a history holds, on one node or on several.
+ * Statistics of a history, on one node or on several.
  *
- * @param name how it matches and what, such as {@code prefix com.shop.}
- * @param events how many
- * @param bytes about how many they take
- * @param times when the oldest and the latest came, in milliseconds since 1970; empty without any
+ * @param name the match policy and URI, such as {@code prefix com.shop.}
+ * @param bytes the events' approximate size
+ * @param times of the oldest and the latest event, in milliseconds since 1970; empty without events
  * @param extents the events in all logs, including replicas; null if a node has not reported them
  */
 public record HistoryContents(
@@ -50,7 +49,7 @@ public record HistoryContents(
     return new HistoryContents(name, events.size(), events.bytes(), events.times(now), extents);
   }
 
-  /** Returns what both hold together. */
+  /** Returns the combined statistics. */
   public HistoryContents plus(HistoryContents other) {
     long[] all = LongStream.concat(longs(times), longs(other.times)).sorted().toArray();
     return new HistoryContents(

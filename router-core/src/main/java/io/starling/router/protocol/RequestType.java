@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What the declaration of a {@link NodeRequest} states, apart from its components. */
+/** The name and the reply type that a {@link NodeRequest} declares. */
 public record RequestType(Uri name, Type reply) {
 
   /** Names a request. A node that does not know the name replies with an error. */
