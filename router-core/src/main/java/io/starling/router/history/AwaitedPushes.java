@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the wake-ups of one loop's followers until the {@link PushedEvents} have their events.
- * Every wake-up is passed on in the end, so a lost push costs only time.
+ * Every wake-up is eventually delivered, so a lost push costs only time.
  *
  * <p>Threads: belongs to one loop.
  */

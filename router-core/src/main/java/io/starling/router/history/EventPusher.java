@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventPusher {
 
-  /** Takes this node's own pushes, or null when they end. */
+  /** Receives this node's own pushes, or null when they end. */
   @FunctionalInterface
   interface LocalReceiver {
     void receive(Loop loop, @Nullable Commit commit);
@@ -44,7 +44,7 @@ final class EventPusher {
     this.local = local;
   }
 
-  /** Handles the request of another node, or with null this node's own. */
+  /** Handles a request for pushes. A null node means this one. */
   synchronized void request(
       Loop loop, NodeRequests requests, @Nullable RemoteNode from, RequestPushes request) {
     Sender home = sender == null ? new Sender(loop, requests) : sender;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A reader of a durable topic, which gets the stored events and then the new ones, in pages. A live
- * event only wakes it, so it misses no event, and none waits for it in memory.
+ * event only wakes it, so it misses no event, and none is queued for it in memory.
  *
  * <pre>
  *   proceed -> {@link HistoryTail#read} -> begin, take each event, end -> proceed ...
@@ -32,11 +32,11 @@ public abstract class Follower extends Timer {
   boolean hasBacklog = true;
 
   /**
-   * Makes a follower.
+   * Creates a follower.
    *
-   * @param match of its subscription
-   * @param uri of its subscription
-   * @param place behind which it begins
+   * @param match its subscription's match policy
+   * @param uri its subscription's topic or pattern
+   * @param place the position after which it starts
    */
   public Follower(HistoryTail tail, MatchPolicy match, Uri uri, Place place) {
     this.tail = tail;
@@ -45,7 +45,7 @@ public abstract class Follower extends Timer {
     this.place = place;
   }
 
-  /** Returns how far it has read. */
+  /** Returns its read position. */
   protected final Place place() {
     return place;
   }
@@ -55,7 +55,7 @@ public abstract class Follower extends Timer {
     return UserTurns.NODE;
   }
 
-  /** Reads on, now or as soon as it can take more. */
+  /** Continues reading, now or as soon as it has room. */
   protected abstract void proceed();
 
   @Override
@@ -63,7 +63,7 @@ public abstract class Follower extends Timer {
     proceed();
   }
 
-  /** Begins to take a page; false when it has no room for it, and reads it again later. */
+  /** Starts a page. Returns false if it has no room, and will read the page again later. */
   protected abstract boolean begin(EventPage page);
 
   /** Returns whether a page may be delivered in slices, with other work between them. */
@@ -71,12 +71,12 @@ public abstract class Follower extends Timer {
     return false;
   }
 
-  /** Begins to take a further slice; false if it cannot, and reads the rest again later. */
+  /** Starts another slice. Returns false if it cannot, and will read the rest again later. */
   protected boolean beginSlice() {
     return true;
   }
 
-  /** Returns whether a gate admits the follower's events of a page. No gate admits all. */
+  /** Returns whether a gate admits the follower's events of a page. A null gate admits all. */
   protected final boolean isAdmitted(EventPage page, @Nullable PageGate gate) {
     return gate == null
         || gate.admit(
@@ -91,15 +91,15 @@ public abstract class Follower extends Timer {
     return true;
   }
 
-  /** Takes the next event of its topic. */
+  /** Receives the next event that matches its subscription. */
   protected abstract void take(NextEvent next);
 
-  /** Has taken all events up to a place. */
+  /** Sets the position up to which it has received all events. */
   final void end(Place next) {
     place = next;
   }
 
-  /** Is told how far the history has come with other topics while it rests. */
+  /** Called while it rests, with its position after other topics' events. */
   void passed(Place reached) {}
 
   /**
@@ -110,16 +110,16 @@ public abstract class Follower extends Timer {
     return false;
   }
 
-  /** Has taken all events that are stored now. */
+  /** Called when it has received all stored events. */
   protected void caughtUp() {}
 
-  /** Is told why nothing can be read now. */
+  /** Called with the reason when a read fails. */
   void waits(String reason) {}
 
-  /** The history is gone. */
+  /** Called when the history is removed. */
   protected abstract void ended();
 
-  /** Returns whether an event is one of its topic. */
+  /** Returns whether an event matches its subscription. */
   final boolean isFor(PlacedEvent event) {
     return TopicMatch.matches(match, uri, event.event().topic());
   }

@@ -6,10 +6,10 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
- * The events before the next one that a client can no longer read.
+ * The events that a client has lost before its next event.
  *
  * @param missed their number, whatever the cause
- * @param deleted how many of them went with a deleted or removed history; empty if there is none
+ * @param deleted how many of them were in a deleted or removed history; empty if there is none
  * @param isUnknown whether there can be more events than were counted
  * @param removalMillis when the history was removed, if it was added again and the client has yet
  *     to read past that time; otherwise 0. The events in between were not stored.

@@ -29,14 +29,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The histories of a realm (WAMP, "Event History"): one for each topic or pattern that the settings
- * name, whether anybody is subscribed or not.
+ * The histories of a realm (WAMP, "Event History"): one for each configured topic or pattern, with
+ * or without subscribers.
  *
  * <p>Threads: safe for all; the settings are changed in the realm's write section.
  */
 public final class Histories {
 
-  /** The histories of one version of the settings. Their list is made when it is first read. */
+  /** The histories of one version of the settings. Their list is built lazily. */
   private static final class Snapshot {
     private final HistoryList settings;
     private final PatternTable<History> byUri;
@@ -62,7 +62,7 @@ public final class Histories {
   private volatile Snapshot current =
       new Snapshot(HistoryList.EMPTY, PatternTable.empty(), PersistentMap.empty());
 
-  /** Those that {@link #set} is adding, so that no two of them get the same id. */
+  /** The histories that {@link #set} is adding, so that no two get the same id. */
   private final Map<Long, History> opening = new ConcurrentHashMap<>();
 
   private final Uri realm;
@@ -72,11 +72,11 @@ public final class Histories {
   private final MemoryAccount memory;
 
   /**
-   * Makes none yet.
+   * Creates an empty set of histories.
    *
-   * @param stamps order the events of all histories
-   * @param storage keeps what outlives the node
-   * @param named learns what the storage has
+   * @param stamps orders the events of all histories
+   * @param storage stores the durable histories
+   * @param named receives the deduplication ids of stored events
    * @param memory is charged with the events of in-memory histories
    */
   public Histories(
@@ -93,10 +93,10 @@ public final class Histories {
   }
 
   /**
-   * Remembers what the settings name. What was remembered already keeps its events, and has the new
-   * bounds from the next event on; what is not named any more is forgotten.
+   * Applies the settings. An existing history keeps its events, and its new bounds apply from the
+   * next event. A history that is no longer listed is released.
    *
-   * @param ids the ids that subscriptions have or will have
+   * @param ids returns the id that a subscription has or will have
    */
   public void set(HistoryList settings, BiFunction<MatchPolicy, Uri, Long> ids) {
     PatternTable<History> table = current.byUri;
@@ -148,22 +148,20 @@ public final class Histories {
     return new History(id, one.match(), one.uri(), one.durable(), events, pushed);
   }
 
-  /** Returns the histories by topic or pattern; another table when one was added or removed. */
+  /** Returns the histories by topic or pattern. Adding or removing one creates a new table. */
   public PatternTable<History> table() {
     return current.byUri;
   }
 
-  /** Returns all of them. */
   Collection<History> all() {
     return current.all();
   }
 
-  /** Returns those that readers can follow from a position. */
+  /** Returns the histories that readers can follow from a position. */
   public List<History> numbered() {
     return all().stream().filter(history -> history.numbered() != null).toList();
   }
 
-  /** Returns what keeps the durable ones. */
   public HistoryStorage storage() {
     return storage;
   }
@@ -184,15 +182,15 @@ public final class Histories {
   }
 
   /**
-   * Returns the history that a subscription is read from: its own, else that of the longest pattern
-   * which covers all its topics, else null.
+   * Returns the history that a subscription reads: its own, else the one with the longest pattern
+   * that covers all its topics, else null.
    */
   public @Nullable History covering(MatchPolicy match, Uri uri) {
     History own = find(match, uri);
     return own == null ? TopicMatch.closest(all(), match, uri) : own;
   }
 
-  /** Returns whether all histories of a topic take more events now. */
+  /** Returns whether all histories of a topic accept more events. */
   public boolean hasRoomFor(Uri topic) {
     Matches<History> matches = new Matches<>();
     table().matchAll(topic, matches);
@@ -213,12 +211,12 @@ public final class Histories {
     return erased;
   }
 
-  /** Returns the number of events in all histories; one in several counts as often. */
+  /** Returns the total number of events. An event counts once for each history that has it. */
   public int events() {
     return all().stream().mapToInt(history -> history.events().size()).sum();
   }
 
-  /** About how many bytes they take. */
+  /** Returns the approximate size of all events in bytes. */
   public long bytes() {
     return all().stream().mapToLong(history -> history.events().bytes()).sum();
   }

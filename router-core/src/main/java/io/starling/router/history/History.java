@@ -8,11 +8,11 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of a topic or pattern, whether anybody is subscribed to it or not.
+ * The history of a topic or pattern, with or without subscribers.
  *
- * @param id the id that its subscription has when there is one
- * @param isDurable whether the events are to outlive the node
- * @param events what was published to it
+ * @param id the id of its subscription, whenever one exists
+ * @param isDurable whether the events survive a restart
+ * @param events the stored events
  * @param pushed its latest events from all nodes; null unless it reports its commits
  */
 public record History(
@@ -24,7 +24,7 @@ public record History(
     @Nullable PushedEvents pushed)
     implements TopicPattern {
 
-  /** Returns the events for somebody who reads on from a place; null when they have no numbers. */
+  /** Returns the events for reading from a position, or null if they are not numbered. */
   @Nullable NumberedHistory numbered() {
     return events instanceof NumberedHistory numbered ? numbered : null;
   }

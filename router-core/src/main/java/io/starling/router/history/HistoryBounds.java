@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Between which events of a history a call wants others, both excluded. Clients name events by
- * their publications, of which one node each knows the position.
+ * The exclusive position bounds of a history query. Clients give them as publication ids, and the
+ * node that stores a publication knows its position.
  */
 public record HistoryBounds(long after, long before) {
 
   private static final List<String> KEYWORDS =
       List.of("from_publication", "after_publication", "before_publication", "until_publication");
 
-  /** Returns the publications that a call names. */
+  /** Returns the publication ids in a call's keyword arguments. */
   public static List<Long> publications(MetaCall call) {
     List<Long> publications = new ArrayList<>();
     for (String name : KEYWORDS) {
@@ -30,8 +30,8 @@ public record HistoryBounds(long after, long before) {
   /**
    * Returns the bounds of a call.
    *
-   * @param positions those of the publications that it names
-   * @throws Refusal when a publication has none
+   * @param positions the positions by publication id
+   * @throws Refusal if a publication has no position
    */
   public static HistoryBounds of(MetaCall call, Map<Long, Long> positions) {
     long from = position(call, "from_publication", 1, positions);

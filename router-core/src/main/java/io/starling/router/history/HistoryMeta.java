@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The procedures {@code starling.topic.history} and {@code wamp.subscription.get_events} (WAMP,
- * "Event History"). Each node has the events that were published there, and their positions are one
- * order.
+ * "Event History"). Each node stores the events published on it, and positions order them across
+ * all nodes.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -175,7 +175,7 @@ public final class HistoryMeta {
         });
   }
 
-  /** Answers with the events behind a place, and with the next place. */
+  /** Answers with the events after a position, and the next position. */
   private void goOn(MetaCall call, HistoryView view, HistoryQuery query, Object after) {
     Start start = Start.of(after);
     if (start == null) {
@@ -238,7 +238,7 @@ public final class HistoryMeta {
         });
   }
 
-  /** Finds the positions of those publications that this node has. */
+  /** Finds the positions of the publications that this node stores. */
   private void find(
       MetaCall call, HistoryView view, List<Long> publications, Consumer<Map<Long, Long>> then) {
     History history = histories.covering(view.match(), view.uri());
@@ -351,7 +351,7 @@ public final class HistoryMeta {
     call.result(wanted.stream().map(event -> event.dict().orElse(null)).toList(), replies);
   }
 
-  /** Leaves out the copies that other nodes have of an event: they follow each other. */
+  /** Removes other nodes' replicas of an event, which are adjacent in the sorted list. */
   private static List<FoundEvent> distinct(List<FoundEvent> sorted) {
     List<FoundEvent> distinct = new ArrayList<>(sorted.size());
     for (FoundEvent event : sorted) {

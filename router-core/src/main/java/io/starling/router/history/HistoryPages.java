@@ -36,14 +36,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a durable history from a place on: each node tells what its disk has behind the place, and
- * {@link NumberedHistory#next} puts it together.
+ * Reads a durable history in pages. Each node returns its events after a position, and {@link
+ * NumberedHistory#next} merges them.
  *
  * <p>Threads: belongs to one loop.
  */
 public final class HistoryPages {
 
-  /** Behind all that is there. */
+  /** The position after all events. */
   private static final Place END = Place.at(Long.MAX_VALUE);
 
   private final Loop loop;
@@ -57,10 +57,10 @@ public final class HistoryPages {
   private final PageReads reads;
 
   /**
-   * Makes a reader of a history on a loop.
+   * Creates a reader of a history on a loop.
    *
-   * @param procedures ask other nodes
-   * @param history a durable one
+   * @param procedures sends requests to other nodes
+   * @param history must be durable
    * @param owners finds the history that a position belongs to
    */
   public HistoryPages(
@@ -106,10 +106,10 @@ public final class HistoryPages {
   }
 
   /**
-   * Reads the next events after a position; soon, and never at once. At the end, the page is empty
+   * Reads the next events after a position, always asynchronously. At the end, the page is empty
    * and starts at the same position.
    *
-   * @param otherwise is told why they cannot be read
+   * @param otherwise called if the read fails
    */
   public void next(Place place, Consumer<EventPage> then, Consumer<Refusal> otherwise) {
     next(place, null, then, otherwise);
@@ -165,7 +165,7 @@ public final class HistoryPages {
     RemovedEnd.find(loop, procedures, histories, position, then, otherwise);
   }
 
-  /** Searches where it may wait, and goes on with what is found on the loop. */
+  /** Runs a search on a thread that may block, and continues on the loop. */
   static <T extends @Nullable Object> void search(
       Loop loop,
       NumberedHistory events,
@@ -186,7 +186,7 @@ public final class HistoryPages {
             });
   }
 
-  /** The result of a search. The caller hears of every failure, so it can release its memory. */
+  /** The result of a search. Every failure is reported, so the caller can release its memory. */
   private record Outcome<T extends @Nullable Object>(
       T found, @Nullable Throwable failure, Consumer<T> then, Consumer<Refusal> otherwise)
       implements Mail {
@@ -209,10 +209,10 @@ public final class HistoryPages {
   // -------------------------------------------------------------------------------- beginning
 
   /**
-   * Finds the place where somebody begins to read.
+   * Resolves a start to a position.
    *
-   * @param shows tells which events are for them
-   * @param otherwise is told why there is none: the event may be forgotten
+   * @param shows selects the events that the reader may see
+   * @param otherwise called if there is no position, for example because the event was evicted
    */
   public void begin(
       Start start, Predicate<KeptEvent> shows, Consumer<Place> then, Consumer<Refusal> otherwise) {
@@ -262,9 +262,9 @@ public final class HistoryPages {
   }
 
   /**
-   * Tells that an event is not there, and with which one somebody can go on.
+   * Reports that a publication is unknown or evicted, and where the reader can continue.
    *
-   * @param shows tells which events are for them
+   * @param shows selects the events that the reader may see
    */
   public void forgotten(long publication, Predicate<KeptEvent> shows, Consumer<Refusal> then) {
     next(
@@ -288,7 +288,7 @@ public final class HistoryPages {
 
   // ------------------------------------------------------------------------------- other nodes
 
-  /** Adds what other nodes ask for. */
+  /** Registers the handlers for other nodes' requests. */
   public static void addTo(MetaProcedures procedures, Histories histories) {
     procedures.serve(
         ReadAfter.class,
@@ -327,7 +327,7 @@ public final class HistoryPages {
     return events;
   }
 
-  /** Returns what somebody is told whose topic has no durable history. */
+  /** Returns the error for a topic without a durable history. */
   public static Refusal noHistory(String topic) {
     return new Refusal(WampUris.NO_SUCH_HISTORY, topic + " has no durable history");
   }

@@ -9,15 +9,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which events of a history a call wants (WAMP, "Event History"): all that fit everything given.
+ * The filters of a history query (WAMP, "Event History"). An event must pass all of them.
  *
- * @param reverse whether the latest come first
- * @param limit the most events
+ * @param reverse whether the newest events come first
+ * @param limit the maximum number of events
  * @param topic the only topic, or null
- * @param from the first time, or null
- * @param after a time before the first, or null
- * @param before a time behind the last, or null
- * @param until the last time, or null
+ * @param from the inclusive start time, or null
+ * @param after the exclusive start time, or null
+ * @param before the exclusive end time, or null
+ * @param until the inclusive end time, or null
  */
 public record HistoryQuery(
     boolean reverse,
@@ -31,10 +31,10 @@ public record HistoryQuery(
   private static final int LIMIT_DEFAULT = 1_000;
 
   /**
-   * Reads the keyword arguments of a call, but for publications.
+   * Parses a call's keyword arguments, except the publication bounds.
    *
-   * @param limitMax the most events that a call can have
-   * @throws Refusal when one is of the wrong kind
+   * @param limitMax the upper bound for {@code limit}
+   * @throws Refusal if an argument has the wrong type
    */
   public static HistoryQuery of(MetaCall call, int limitMax) {
     String topic = call.textKeyword("topic");
@@ -58,7 +58,7 @@ public record HistoryQuery(
             () -> Refusal.invalidArgument(name + ": " + Instants.EXPECTED + ", found " + text));
   }
 
-  /** Returns whether an event fits. */
+  /** Returns whether an event passes the topic and time filters. */
   boolean fits(Entry entry) {
     return (topic == null || topic.equals(entry.event().topic()))
         && fits(Instant.ofEpochMilli(entry.unixMillis()));

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The search of this node's history for what a call wants. It looks at a bounded number of events
- * and lets the loop go on to other work before it looks at more.
+ * Runs a query against this node's history. It reads a bounded batch of events at a time, and
+ * yields the loop between batches.
  *
  * <p>Threads: belongs to the loop of the call.
  */
@@ -29,16 +29,16 @@ public final class HistoryReading implements Mail {
   private final List<FoundEvent> found = new ArrayList<>();
   private long bytesLeft;
 
-  /** Events are read between these positions, both excluded; one moves to the other. */
+  /** The exclusive bounds of the unread range, which shrinks from one end. */
   private long after;
 
   private long before;
 
   /**
-   * Makes a search.
+   * Creates a search.
    *
-   * @param call for which it is
-   * @param then takes what was found; the last event has no content when it was too much
+   * @param call the call to answer
+   * @param then gets the events; the last has no content if it exceeded the size limit
    */
   public HistoryReading(
       MetaCall call,
@@ -54,7 +54,7 @@ public final class HistoryReading implements Mail {
     this.then = then;
     this.bytesLeft = call.loop().limits().outboundSoft();
     this.after = bounds.after();
-    // What comes after the call does not belong to its answer.
+    // Excludes events that are published after the call.
     this.before = Math.min(bounds.before(), history.position() + 1);
   }
 
@@ -68,7 +68,7 @@ public final class HistoryReading implements Mail {
     call.fail();
   }
 
-  /** Searches, now or also later. */
+  /** Starts the search, which may complete asynchronously. */
   public void search() {
     long now = call.loop().now();
     HistorySearch.run(call, history, () -> next(now), this::take);

@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What goes on, on the loop of a call, with what a history has found on a disk.
+ * Continues a call on its loop with the result of a disk search.
  *
- * @param <T> what was found
+ * @param <T> the type of the result
  */
 public record HistorySearch<T>(MetaCall call, CompletableFuture<T> found, Consumer<T> then)
     implements Mail {
 
   /**
-   * Searches a history, and goes on with what it finds: at once when that is in memory.
+   * Searches a history and passes on the result, synchronously if it is in memory.
    *
    * @param search may run on another thread
    */

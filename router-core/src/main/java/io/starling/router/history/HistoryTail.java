@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Those who follow a durable history on a loop. Who is at the same place shares what is read, and
- * that are all who have caught up. So an event is read once, however many follow.
+ * The followers of a durable history on one loop. Followers at the same position share a read. That
+ * includes all that have caught up, so a new event is read only once.
  *
  * <p>A follower with a backlog reads only its own topics, through the history's index.
  *
@@ -42,7 +42,7 @@ public final class HistoryTail extends Timer {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryTail.class);
   private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** Followers that fall behind together keep sharing their reads if they are at least so many. */
+  /** At least this many followers that fall behind together keep sharing their reads. */
   private static final int SHARERS_MIN = 16;
 
   /** Differs from every value of {@link #unpushed}. */
@@ -55,7 +55,7 @@ public final class HistoryTail extends Timer {
   private final Map<Query, Reading> readings = new HashMap<>();
   private final RestingFollowers resting = new RestingFollowers();
 
-  /** Those who were told that nothing can be read: each has to hear when it can again. */
+  /** The followers whose read has failed. Each must be notified when reading works again. */
   private final Set<Follower> waiting = new LinkedHashSet<>();
 
   /** How many live events and change notifications have arrived. */
@@ -64,7 +64,7 @@ public final class HistoryTail extends Timer {
   /** How often there was a reason to read that the pushed events may not cover. */
   private long unpushed;
 
-  /** Those who rest hear how far they are once for each look, not for each event. */
+  /** Resting followers get their positions once per sweep, not once per event. */
   private boolean isTimeToTell;
 
   /** Whether it has had passive followers. Others read for themselves when a live event comes. */
@@ -74,10 +74,10 @@ public final class HistoryTail extends Timer {
   private boolean hasFailed;
   private boolean hasEnded;
 
-  /** The events after a position; those of all topics without a filter. */
+  /** The events after a position. A null filter selects all topics. */
   private record Query(Place place, @Nullable TopicFilter topics) {}
 
-  /** What is read for all with the same query. */
+  /** One read, shared by all followers with the same query. */
   private final class Reading {
 
     private final Query query;
@@ -162,7 +162,7 @@ public final class HistoryTail extends Timer {
       hasFailed = false;
       boolean isEnd = page.events().isEmpty() && page.start().equals(place);
       if (isEnd && heard > heardBefore) {
-        begin(); // An event has come meanwhile.
+        begin(); // An event has arrived during the read.
         memory.close();
         return;
       }
@@ -172,13 +172,13 @@ public final class HistoryTail extends Timer {
         share(page, memory, isEnd);
       } else if (isEnd) {
         deliver(page, memory, _ -> rest(readers));
-      } else { // Those who rest here need the events that were left out, so they stay.
+      } else { // Resting followers need the events that the filter omitted, so they stay.
         deliver(page, memory, _ -> readOn(page, false));
       }
     }
 
     private void share(EventPage page, Reservation memory, boolean isEnd) {
-      // Each follower has to hear of missed events, and to say where a new sequence begins for it.
+      // Every follower must learn of missed events, and find its own start in a new sequence.
       boolean isSeamless = page.start().equals(place);
       List<Place> passed = isSeamless ? resting.passedBy(place, page.events()) : List.of();
       if (!page.events().isEmpty()) {
@@ -298,7 +298,7 @@ public final class HistoryTail extends Timer {
     return pages;
   }
 
-  /** Begins to read for a follower. */
+  /** Adds a follower, and starts reading for it. */
   public void add(Follower follower) {
     if (hasEnded) {
       follower.ended();
@@ -309,7 +309,6 @@ public final class HistoryTail extends Timer {
     }
   }
 
-  /** Reads no more for a follower. */
   public void remove(Follower follower) {
     followers.remove(follower);
     resting.forget(follower);
@@ -356,7 +355,7 @@ public final class HistoryTail extends Timer {
     }
   }
 
-  /** Returns the reading of a query; begins it, unless another follower has. */
+  /** Returns the shared read of a query, and starts it if it is new. */
   private Reading reading(Query query, String user) {
     Reading reading = readings.get(query);
     if (reading == null) {
@@ -455,7 +454,7 @@ public final class HistoryTail extends Timer {
     }
   }
 
-  /** The history is gone. */
+  /** Ends all followers, because the history was removed. */
   public void end() {
     hasEnded = true;
     List<Follower> all = List.copyOf(followers);

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable histories of a realm that somebody on a loop reads on.
+ * One loop's {@code HistoryTail}s for the durable histories of a realm, created on demand.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -40,7 +40,7 @@ public final class HistoryTails {
     this.removedEnds = new RemovedEndLookups(loop, this::procedures, histories, memory);
   }
 
-  /** Adds what other nodes ask for, and has them asked. */
+  /** Registers the request handlers, and enables requests to other nodes. */
   public void addTo(MetaProcedures all) {
     procedures = all;
     HistoryPages.addTo(all, histories);
@@ -138,7 +138,7 @@ public final class HistoryTails {
         otherwise);
   }
 
-  /** Ends those that the settings do not name any more. */
+  /** Ends the tails whose histories were removed from the settings. */
   public void settingsChanged() {
     removedEnds.settingsChanged();
     for (History history : List.copyOf(tails.keySet())) {
@@ -148,7 +148,7 @@ public final class HistoryTails {
     }
   }
 
-  /** The realm is gone. */
+  /** Called when the realm is deleted. */
   public void close() {
     isClosed = true;
     watches.close();

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What administration asks the router about histories: what they hold on all nodes, and to forget
- * it. No client can call this.
+ * Internal procedures with which the administration lists and clears histories on all nodes. No
+ * client can call them.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -46,8 +46,8 @@ public final class HistoryUpkeep {
   }
 
   /**
-   * Answers with the name of each history and what it holds. This node knows as well as others
-   * which there are.
+   * Answers with each history's name and its contents on all nodes. Only histories that this node
+   * knows are listed.
    */
   private static void tell(
       MetaCall call, List<HistoryContents> here, List<Reply<List<HistoryContents>>> replies) {
@@ -100,7 +100,7 @@ public final class HistoryUpkeep {
     return match == null ? null : histories.find(match, uri);
   }
 
-  /** A refusal is no better than silence. */
+  /** Treats a node's error like a missing reply. */
   private static <T> List<Reply<T>> withoutRefusals(List<Reply<T>> replies) {
     return replies.stream().map(reply -> new Reply<T>(reply.node(), reply.result(), null)).toList();
   }

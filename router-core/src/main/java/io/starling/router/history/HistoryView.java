@@ -9,12 +9,12 @@ import io.starling.wamp.uri.Uri;
 import java.util.List;
 
 /**
- * What somebody sees of a history: the events of one subscription that are for them.
+ * A session's view of a history: the events of one subscription that it may receive.
  *
- * @param subscription the id that the events are told with
- * @param match of the subscription
- * @param uri of the subscription
- * @param session whose view it is
+ * @param subscription the subscription id in the returned events
+ * @param match the subscription's match policy
+ * @param uri the subscription's topic or pattern
+ * @param session the reader's session id
  * @param createdMillis when the session's user was created; 0 if unknown
  */
 public record HistoryView(
@@ -39,7 +39,7 @@ public record HistoryView(
         viewer.principal().createdMillis());
   }
 
-  /** Returns the view that another node has told. */
+  /** Converts a view that another node has sent. */
   static HistoryView of(Viewer viewer, List<String> bindingGroups, long createdMillis) {
     return new HistoryView(
         viewer.subscription(),
@@ -56,7 +56,7 @@ public record HistoryView(
     return new Viewer(subscription, match, uri, session, authid, authrole);
   }
 
-  /** Returns whether an event is one of the subscription, and for who looks. */
+  /** Returns whether an event matches the subscription, and the reader may receive it. */
   public boolean shows(KeptEvent event) {
     return TopicMatch.matches(match, uri, event.topic())
         && event.receivers().include(session, authid, authrole, bindingGroups)

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A part of the node that follows a durable topic.
+ * Feeds a durable topic to a reader inside the node.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -31,9 +31,9 @@ public final class InsideFollower extends Follower {
   private boolean hasEnded;
 
   /**
-   * Makes a follower.
+   * Creates a follower.
    *
-   * @param whenEnded is told how far it has read when the history is gone
+   * @param whenEnded gets the read position when the history is removed
    */
   public InsideFollower(
       HistoryTail tail,
@@ -58,7 +58,7 @@ public final class InsideFollower extends Follower {
     List<PlacedEvent> taken = events;
     events = new ArrayList<>();
     Runnable next = () -> Loop.postFromOutside(loop, this::proceed, 0);
-    loop.post(loop, () -> reader.take(taken, next), 0); // Its failure is its own.
+    loop.post(loop, () -> reader.take(taken, next), 0); // Isolates the reader's exceptions.
   }
 
   private void readWhenOpen() {
@@ -80,7 +80,7 @@ public final class InsideFollower extends Follower {
     }
     if (isWaiting) {
       isWaiting = false;
-      reader.begins(place()); // It goes on, though there may be no event for long.
+      reader.begins(place()); // Signals recovery, because no event may follow soon.
     }
     if (page.start().generation() != place().generation()) {
       reader.moved(page.start());

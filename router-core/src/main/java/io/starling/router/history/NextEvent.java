@@ -8,14 +8,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event on its way to those who follow a history. Its EVENT is made once for all of a
- * subscription.
+ * An event on its way to a history's followers. All members of a subscription share one EVENT
+ * message.
  *
  * <p>Threads: belongs to one loop.
  */
 public final class NextEvent {
 
-  /** The detail that a client goes on from. */
+  /** The event detail with the position from which a client resumes. */
   public static final String PLACE = "x_place";
 
   public final PlacedEvent placed;
@@ -24,9 +24,9 @@ public final class NextEvent {
   private @Nullable Broadcast made;
 
   /**
-   * Makes an event.
+   * Creates an event.
    *
-   * @param reached the position after it, until the next event is taken
+   * @param reached the position after it; valid until the next event
    * @param since the start time of its receivers
    */
   NextEvent(PlacedEvent placed, PlaceCursor reached, long since) {
@@ -41,7 +41,7 @@ public final class NextEvent {
   }
 
   /**
-   * Returns what a subscriber gets.
+   * Returns the message for a subscriber.
    *
    * @param gap the events that it has missed before this one
    */

@@ -118,7 +118,7 @@ final class PageReads {
     return Reply.results(replies).stream().map(HistoryPart::runs).toList();
   }
 
-  /** A page, and where the following events are if that is worth knowing. */
+  /** A page, and the replica map for the following pages if one is useful. */
   private record Answer(EventPage page, @Nullable ReplicaMap replicas) {}
 
   /** The answer of all nodes, and the names of those that later reads can skip. */
@@ -196,7 +196,7 @@ final class PageReads {
               fromAll();
               return;
             }
-            // As if no node were missing, so that a gap shows instead of ending the page.
+            // Assumes that no node is missing, so that a gap shows instead of ending the page.
             HistoryPages.search(
                 loop, events, () -> answer(request, replies, 0), this::confirm, otherwise);
           });
@@ -263,7 +263,7 @@ final class PageReads {
       return empty;
     }
 
-    /** Runs where it may wait. A short page is probably the last one, and needs no map. */
+    /** May block. A short page is probably the last one, and needs no map. */
     private Answer answer(PageRequest request, List<Reply<HistoryPart>> replies, int missing) {
       EventPage page = events.next(request, runsOf(replies), missing);
       if (missing > 0 || replies.isEmpty() || page.bytes() < request.bytes()) {
@@ -292,7 +292,7 @@ final class PageReads {
     }
   }
 
-  /** A node that cannot read its disk now may have what others lack. */
+  /** False if the node is silent or cannot read its disk, because it may have unique events. */
   static boolean hasToldAll(Reply<?> reply) {
     Refusal refusal = reply.refusal();
     return refusal == null ? !reply.isSilent() : refusal.error().equals(WampUris.NO_SUCH_HISTORY);

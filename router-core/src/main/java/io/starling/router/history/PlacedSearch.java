@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The search of a call that goes on from a place, and is told the next one.
+ * A history query that starts after a position, and returns the next position.
  *
  * <p>Threads: belongs to the loop of the call.
  */
@@ -30,7 +30,7 @@ public final class PlacedSearch {
   private Gap gap = Gap.NONE;
   private long bytesLeft;
 
-  /** What the caller's message size leaves. Only the first event can exceed it. */
+  /** Bytes left of the caller's message size. Only the first event can exceed it. */
   private long room;
 
   public PlacedSearch(MetaCall call, HistoryView view, HistoryQuery query, HistoryPages pages) {

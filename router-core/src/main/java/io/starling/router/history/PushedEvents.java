@@ -92,7 +92,7 @@ public final class PushedEvents {
   private long removals;
   private int unanswered;
 
-  /** How many more pushes the live events so far are worth. It limits the cost of quiet topics. */
+  /** How many more pushes the live events so far justify. It limits the cost of quiet topics. */
   private int allowance;
 
   private boolean hasStarted;
@@ -185,7 +185,7 @@ public final class PushedEvents {
   }
 
   /**
-   * Takes a push.
+   * Handles a push.
    *
    * @param from null for this node
    * @param commit null if that node has ended its pushes

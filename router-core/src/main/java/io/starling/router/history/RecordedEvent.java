@@ -15,12 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An event of a history as clients are told of it (WAMP, "Event History"). */
+/** Formats a stored event for a history query's result (WAMP, "Event History"). */
 final class RecordedEvent {
 
   private RecordedEvent() {}
 
-  /** Returns the event as one of a subscription. */
   static Map<String, Object> dict(Entry entry, long subscription, MatchPolicy match) {
     KeptEvent event = entry.event();
     Map<String, Object> dict = new LinkedHashMap<>();
@@ -32,7 +31,7 @@ final class RecordedEvent {
     return dict;
   }
 
-  /** Returns what EVENT.Details say of it. */
+  /** Returns the event's EVENT.Details. */
   private static Map<String, Object> details(KeptEvent event, MatchPolicy match) {
     Map<String, Object> details = new LinkedHashMap<>();
     if (match != MatchPolicy.EXACT) {

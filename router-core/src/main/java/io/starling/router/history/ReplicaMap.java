@@ -81,8 +81,8 @@ final class ReplicaMap {
   }
 
   /**
-   * Returns the part of a page from the {@link #holders} that is what all nodes would have
-   * answered; null if all nodes have to be asked.
+   * Trims a page from the {@link #holders} to what a read from all nodes would have returned.
+   * Returns null if all nodes must be asked.
    */
   @Nullable EventPage confirmed(Place place, EventPage page) {
     List<PlacedEvent> known =

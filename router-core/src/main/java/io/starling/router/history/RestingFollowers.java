@@ -18,10 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The followers of a history that have caught up. Those at the same position are a group, which
- * goes along with whoever reads on from there. So an event costs nothing for the followers of other
- * topics, however many they are, and none of them falls behind. Groups that have caught up at
- * different moments merge when a page passes their positions.
+ * The followers of a history that have caught up. Followers at the same position form a group,
+ * which advances with every read from that position. So an event costs nothing for the followers of
+ * other topics, and none of them falls behind. Groups merge when one page passes their positions.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -37,7 +36,7 @@ final class RestingFollowers {
     /** The last result of {@link #placeIn}, which most of its followers share. */
     private Place lastOwn;
 
-    /** Whether it has moved since its followers were told where they are. */
+    /** Whether it has moved since its followers last got their positions. */
     private boolean hasMoved;
 
     /** Whether the last sweep has left it to an earlier group, and it has not moved since. */
@@ -57,10 +56,12 @@ final class RestingFollowers {
   private final Map<Place, Group> groups = new HashMap<>();
   private final Map<Follower, Group> groupOf = new HashMap<>();
 
-  /** All followers, also those that do not rest: they come and go far less often than they wake. */
+  /**
+   * All followers, including active ones, because they join and leave less often than they wake.
+   */
   private PatternTable<Set<Follower>> byTopic = PatternTable.empty();
 
-  /** Gets to know a follower that may rest later. */
+  /** Registers a follower that may rest later. */
   void meet(Follower follower) {
     Set<Follower> same = byTopic.get(follower.match, follower.uri);
     if (same == null) {
@@ -70,13 +71,13 @@ final class RestingFollowers {
     same.add(follower);
   }
 
-  /** Returns the followers with the same subscription as one, whether they rest or not. */
+  /** Returns all followers with the same subscription as this one, resting or not. */
   List<Follower> alike(Follower example) {
     Set<Follower> same = byTopic.get(example.match, example.uri);
     return same == null ? List.of() : List.copyOf(same);
   }
 
-  /** Forgets a follower, which is told where it is. */
+  /** Updates a follower's position, and removes it. */
   void forget(Follower follower) {
     boolean _ = wake(follower);
     Set<Follower> same = byTopic.get(follower.match, follower.uri);
@@ -192,7 +193,7 @@ final class RestingFollowers {
     return new Place(0, place.numbers(), place.marks(), Place.Scope.UNKNOWN);
   }
 
-  /** Ends the rest of a follower, at the place of its group; false when it did not rest. */
+  /** Wakes a follower at its group's position. Returns false if it was not resting. */
   boolean wake(Follower follower) {
     Group group = groupOf.remove(follower);
     if (group == null) {
@@ -206,7 +207,7 @@ final class RestingFollowers {
     return true;
   }
 
-  /** Ends the rest of all at a place, and returns them. */
+  /** Wakes and returns all followers at a position. */
   List<Follower> wakeAll(Place place) {
     Group group = groups.get(key(place));
     List<Follower> all = group == null ? List.of() : List.copyOf(group.followers);
@@ -214,7 +215,7 @@ final class RestingFollowers {
     return all;
   }
 
-  /** Ends the rest of those at some places that one of the events is for, and returns them. */
+  /** Wakes and returns the followers at these positions that match one of the events. */
   List<Follower> wakeFor(List<Place> places, List<PlacedEvent> events) {
     Set<Group> there =
         places.stream()
@@ -239,7 +240,7 @@ final class RestingFollowers {
     return woken;
   }
 
-  /** Moves those at a place over events that are not for them; false when nobody is there. */
+  /** Moves a group past other topics' events. Returns false if no group is at the position. */
   boolean move(Place from, Place to) {
     Group group = groups.remove(key(from));
     if (group == null) {
@@ -266,7 +267,7 @@ final class RestingFollowers {
     return one;
   }
 
-  /** Tells those that were moved where they are now. */
+  /** Reports the new positions to the followers that have moved. */
   void tell() {
     for (Group group : groups.values()) {
       if (group.hasMoved) {
