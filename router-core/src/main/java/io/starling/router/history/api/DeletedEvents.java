@@ -47,8 +47,8 @@ public record DeletedEvents(List<Place> ends) {
   }
 
   /**
-   * Returns whether {@link #countAfter} is exact. It omits the events that only a node had which
-   * was unreachable during a deletion.
+   * Returns whether {@link #countAfter} is exact. The count omits events that were only on a node
+   * that was unreachable during a deletion.
    */
   public boolean canCountAfter(Place position) {
     return !isNone()

@@ -13,41 +13,41 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was published to a topic or pattern, the latest events of it (WAMP, "Event History").
+ * The latest events of a topic or pattern (WAMP, "Event History").
  *
- * <p>Events have positions that rise in the order of {@link #add}, which is the order of their
- * receipt. They are {@linkplain io.starling.router.loop.Stamps stamps}, so the events of several
- * nodes have one order, too. Neither publication ids nor times of day have an order to go by: the
- * former are random, and clocks are set. Times in nanoseconds are of an arbitrary origin.
+ * <p>Positions increase in the order of {@link #add}, which is the order of receipt. They are
+ * {@linkplain io.starling.router.loop.Stamps stamps}, so they also order events across nodes.
+ * Publication ids cannot do that because they are random, nor can wall clocks because they jump.
+ * Times in nanoseconds have an arbitrary origin.
  *
- * <p>Threads: safe for all. Who reads while others add sees every event that is there all the time.
- * {@link #find}, {@link #after} and {@link #before} may wait for a disk: whoever must not wait has
- * them called by {@link #search}.
+ * <p>Threads: safe for all. A reader sees every event that exists throughout its read. {@link
+ * #find}, {@link #after} and {@link #before} may block on a disk, so a thread that must not block
+ * calls them through {@link #search}.
  */
 public interface EventHistory {
 
   /**
-   * An event and when it came.
+   * An event with its time of receipt.
    *
-   * @param position its place in this history
+   * @param position its position in this history
    * @param unixMillis milliseconds since 1970 in UTC
    */
   record Entry(long position, long unixMillis, KeptEvent event) {}
 
   /**
-   * What adding an event did.
+   * The outcome of adding an event.
    *
-   * @param kept whether it is remembered; not when it alone takes more bytes than there may be
-   * @param overNumber how many events were forgotten because there were too many
-   * @param overBytes how many were forgotten because they took too many bytes
-   * @param overTime how many were forgotten because their time was over
+   * @param kept whether it was stored; false if it alone exceeds the size limit
+   * @param overNumber how many events the count limit evicted
+   * @param overBytes how many events the size limit evicted
+   * @param overTime how many events had expired
    */
   record Added(boolean kept, int overNumber, int overBytes, int overTime) {}
 
   /**
-   * Remembers an event.
+   * Stores an event.
    *
-   * @param unixMillis when it came, in milliseconds since 1970 in UTC
+   * @param unixMillis its time of receipt, in milliseconds since 1970 in UTC
    */
   Added add(KeptEvent event, long unixMillis, long now);
 
@@ -59,16 +59,15 @@ public interface EventHistory {
   /** Starts to write the events that were added, all with one sync. */
   default void endBatch() {}
 
-  /** Returns whether it takes more events now; otherwise nobody may get them. */
+  /** Returns whether it accepts more events. If not, publications must be refused. */
   default boolean hasRoom() {
     return true;
   }
 
   /**
-   * Says when all events that were added before are as safe as they are meant to be.
+   * Reports when all events added so far are as durable as the history requires.
    *
-   * @param then is called once after {@link Taken#LATER}, from any thread: with null, or with why
-   *     they are not
+   * @param then called once after {@link Taken#LATER}, on any thread, with null or the failure
    */
   default Taken whenStored(Consumer<@Nullable Failure> then) {
     return Taken.AT_ONCE;
@@ -84,8 +83,8 @@ public interface EventHistory {
   }
 
   /**
-   * Tells the {@linkplain KeptEvent#name() names} of events that it has not got by {@link #add}:
-   * soon those that it was opened with, and those of other nodes when they come. Never waits.
+   * Reports the {@linkplain KeptEvent#name() deduplication ids} of events that bypassed {@link
+   * #add}: those on disk soon, and other nodes' events as they arrive. Never waits.
    */
   default void tellNames(NamedPublications to) {}
 
@@ -96,28 +95,28 @@ public interface EventHistory {
     return CompletableFuture.completedFuture(null);
   }
 
-  /** Searches where it may wait: at once for a history in memory. */
+  /** Runs a search on a thread that may block, or synchronously for an in-memory history. */
   default <T extends @Nullable Object> CompletableFuture<T> search(Supplier<T> search) {
     return CompletableFuture.completedFuture(search.get());
   }
 
-  /** Sets other bounds, which hold when the next event is added. */
+  /** Sets new bounds, which apply when the next event is added. */
   void setBounds(HistorySettings bounds);
 
   /**
-   * Forgets all events. Never waits.
+   * Removes all events. Never waits.
    *
-   * @return how many there were
+   * @return their number
    */
   int clear();
 
   /** Returns the history's memory to the budget, because the realm has stopped using it. */
   default void release() {}
 
-  /** Returns the event of a publication, or null when it is not or no longer there. */
+  /** Returns the event with a publication id, or null if it is not stored. */
   @Nullable Entry find(long publication, long now);
 
-  /** Returns some of the first events behind a position, in order; none only at the end. */
+  /** Returns the next events after a position, in order. Empty only at the end. */
   List<Entry> after(long position, int wanted, long now);
 
   /** Like the other method, but may leave out events of other topics. */
@@ -125,10 +124,7 @@ public interface EventHistory {
     return after(position, wanted, now);
   }
 
-  /**
-   * Returns some of the last events before a position, the latest first; none only at the
-   * beginning.
-   */
+  /** Returns the events just before a position, newest first. Empty only at the beginning. */
   List<Entry> before(long position, int wanted, long now);
 
   /** Like the other method, but may leave out events of other topics. */
@@ -136,18 +132,18 @@ public interface EventHistory {
     return before(position, wanted, now);
   }
 
-  /** Returns the position of the latest event, 0 when there never was one. */
+  /** Returns the position of the latest event, or 0 if there never was one. */
   long position();
 
   /**
-   * Returns when the oldest and the latest event came, in milliseconds since 1970; nothing when
-   * there is none. Never waits.
+   * Returns the times of the oldest and the newest event, in milliseconds since 1970, or an empty
+   * list. Never waits.
    */
   List<Long> times(long now);
 
   /** Returns the number of events. */
   int size();
 
-  /** About how many bytes the events take. */
+  /** Returns the events' approximate size in bytes. */
   long bytes();
 }

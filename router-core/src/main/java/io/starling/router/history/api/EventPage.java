@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some events of a durable history that follow a place, those of each node in their order.
+ * A page of a durable history after a position. Each node's events are in order.
  *
- * @param start the place, with a number for each sequence that there is
- * @param events none when there are no more now
- * @param missed how many events before these were forgotten before they could be read
+ * @param start the position, with a number for each existing sequence
+ * @param events empty if there are currently no more
+ * @param missed how many earlier events were evicted or lost before they could be read
  * @param isLast whether it has events, and the logs had no later ones when they were read
  */
 public record EventPage(Place start, List<PlacedEvent> events, long missed, boolean isLast) {
@@ -34,11 +34,12 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed, bool
   }
 
   /**
-   * Puts together what the logs of all nodes have behind a place. Of each sequence it takes the log
-   * that goes on where the place is, be it a copy, and brings all in the order of their positions.
+   * Merges the runs of all nodes after a position. For each sequence it picks the log or replica
+   * that continues the position, and then sorts all events by stamp.
    *
-   * @param runs all that could be reached
-   * @param isWhole whether no member is missing: what it alone has is waited for
+   * @param runs the runs of all reachable logs
+   * @param isWhole whether all members answered. If not, it waits for events that only a missing
+   *     member may have
    */
   public static EventPage of(Place place, Collection<EventRun> runs, boolean isWhole) {
     Map<Long, List<EventRun>> sequences = new TreeMap<>();
@@ -55,7 +56,7 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed, bool
     return new EventPage(other, events, missed, isLast);
   }
 
-  /** Returns about how much memory the events take. */
+  /** Returns the events' approximate heap size. */
   public long bytes() {
     return events.stream().mapToLong(placed -> placed.event().bytes()).sum();
   }
@@ -80,12 +81,12 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed, bool
     return place.withNumbers(numbers);
   }
 
-  /** What was put together so far. */
+  /** The state of a merge. */
   private static final class Merge {
 
     /**
-     * The log that goes on soonest. A copy that has no more may have ended long ago: it counts only
-     * when there is nothing else, and then the one that knows of most.
+     * Prefers the log that continues earliest. A replica without further events may be stale, so it
+     * is the last choice, and among those the most advanced one wins.
      */
     private static final Comparator<EventRun> BEST =
         Comparator.comparing(Merge::hasEnded)
@@ -100,7 +101,7 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed, bool
     private long missed;
     private boolean hasMore;
 
-    /** The last position up to which there are the events of all sequences. */
+    /** The stamp up to which the events of all sequences are complete. */
     private long end = Long.MAX_VALUE;
 
     Merge(Place place, boolean isWhole) {

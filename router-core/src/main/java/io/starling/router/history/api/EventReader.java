@@ -5,42 +5,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events of a durable topic for the node itself, from all nodes: first those that are
- * there, then those that come. It is never given more than it has asked for.
+ * A reader of a durable topic inside the node. It gets the stored events of all nodes and then the
+ * new ones, but never more than it has asked for.
  *
- * <p>Threads: called by one thread at a time, that of a loop, which it must not block.
+ * <p>Threads: called by one loop thread at a time, which it must not block.
  */
 public interface EventReader {
 
-  /** Returns what admits each page before {@link #take} gets it; null to take every page. */
+  /** Returns the gate that admits each page before {@link #take}, or null to admit all. */
   default @Nullable PageGate pageGate() {
     return null;
   }
 
-  /** Is told where it begins, before any event: to go on from there after a restart. */
+  /** Called before any event with the start position, from which to resume after a restart. */
   default void begins(Place place) {}
 
   /**
-   * Takes the next events: those of one node in their order.
+   * Receives the next events. Each node's events are in order.
    *
-   * @param proceed has the next ones come; may be called later, from any thread
+   * @param proceed requests more events; may be called later, from any thread
    */
   void take(List<PlacedEvent> events, Runnable proceed);
 
-  /** Is told that it has been given all its events up to a place: the rest has other topics. */
+  /** Called when it has all its events up to a position, and the others were of other topics. */
   default void passed(Place place) {}
 
-  /** Is told that it has been given all events that are stored now. */
+  /** Called when it has received all stored events. */
   default void caughtUp() {}
 
   /**
-   * Is told that its position was translated to another history, or rewound because a log was
+   * Called when its position was translated to another history, or rewound because a log was
    * restored from an older state. All events after the new position follow, and their numbers may
    * equal those of earlier events.
    */
   default void moved(Place place) {}
 
-  /** Is told how many events were forgotten before it could read them; later ones follow. */
+  /** Called with the number of events that were evicted unread. Later events follow. */
   void missed(long events);
 
   /**
@@ -51,9 +51,6 @@ public interface EventReader {
     missed(events);
   }
 
-  /**
-   * Is told why nothing can be read now, such as a topic without a durable history; it is tried
-   * again.
-   */
+  /** Called when reading fails, such as for a topic without a durable history. It is retried. */
   void waits(String reason);
 }

@@ -5,13 +5,13 @@ import io.starling.router.history.api.Place.Mark;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one log has of a sequence behind a place: its next events, or those of some topics. */
+/** One log's next events of a sequence after a position, possibly filtered by topic. */
 public interface EventRun {
 
-  /** Tells which node has written the events. */
+  /** Returns the sequence, which identifies the node that wrote the events. */
   long sequence();
 
-  /** Returns whether the log is that of the node which writes the sequence, and no copy. */
+  /** Returns whether this is the writer's own log, and not a replica. */
   boolean isOwn();
 
   /**
@@ -22,10 +22,10 @@ public interface EventRun {
     return isOwn();
   }
 
-  /** Returns the number of the first event, or of the one that comes next when there is none. */
+  /** Returns the number of the first event. An empty run returns the next number. */
   long from();
 
-  /** Returns the number of the last event that is read here; one before the first for none. */
+  /** Returns the number of the run's last event, or {@code from() - 1} if it is empty. */
   long to();
 
   /** Returns the number of one of the {@link #events}. */
@@ -46,6 +46,6 @@ public interface EventRun {
     return 0;
   }
 
-  /** Reads the events, with null for one that is damaged; only of runs that are used. */
+  /** Decodes the events, with null for a damaged one. Call it only for runs that are used. */
   List<@Nullable Entry> events();
 }

@@ -1,10 +1,10 @@
 package io.starling.router.history.api;
 
-/** Somebody reads a durable topic until this is closed. From any thread. */
+/** A handle that stops a reader of a durable topic. Any thread can close it. */
 @FunctionalInterface
 public interface Following extends AutoCloseable {
 
-  /** Ends the reading, soon; an event may still come. */
+  /** Stops reading asynchronously, so an event may still arrive. */
   @Override
   void close();
 }

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history in memory, bounded by number, bytes and time: the oldest events make room for new ones.
- * An event whose time is over is not found any more, and is forgotten when others are added.
+ * A history in memory, bounded by count, size and age. New events evict the oldest. Expired events
+ * are hidden from reads, and removed when others are added.
  *
  * <p>The events are charged to the memory budget. If the budget refuses, the history stops growing
  * as if it had reached its size.
@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryInMemory implements EventHistory {
 
-  /** What an event takes in the two tables. */
+  /** An event's overhead in the two maps. */
   private static final int BYTES_OF_PLACE = 160;
 
-  /** How many events that are over one addition forgets, for it shall not take long. */
+  /** Maximum number of expired events that one addition removes, to keep it fast. */
   private static final int OVER_AT_ONCE = 100;
 
-  /** The most that is reserved ahead, so that few events take the budget's lock. */
+  /** Maximum spare reservation, which lets most events avoid the budget's lock. */
   private static final long SPARE_MAX = 64 << 10;
 
   private record Kept(Entry entry, long bytes, long nanos) {}
@@ -49,9 +49,9 @@ public final class HistoryInMemory implements EventHistory {
   private volatile long bytes;
 
   /**
-   * Begins without events.
+   * Creates an empty history.
    *
-   * @param stamps those of the realm
+   * @param stamps the realm's stamp source
    * @param account is charged with the events until {@link #release}
    */
   public HistoryInMemory(HistorySettings bounds, Stamps stamps, MemoryAccount account) {
@@ -74,7 +74,7 @@ public final class HistoryInMemory implements EventHistory {
   public Added add(KeptEvent event, long unixMillis, long now) {
     long room = event.bytes() + BYTES_OF_PLACE;
     synchronized (writing) {
-      HistorySettings most = bounds; // Others may hold a moment later.
+      HistorySettings most = bounds; // Read once; it can change concurrently.
       int overTime = forgetOver(now);
       if (room > most.bytes()) {
         return new Added(false, 0, 0, overTime);
@@ -97,7 +97,7 @@ public final class HistoryInMemory implements EventHistory {
       byPublication.put(event.id(), kept);
       byPosition.put(kept.entry.position(), kept);
       account(1, room);
-      // Last: who reads the position finds the event.
+      // Written last, so that a reader that sees the position also finds the event.
       position = kept.entry.position();
       return new Added(true, overNumber, overBytes, overTime);
     }
@@ -145,7 +145,7 @@ public final class HistoryInMemory implements EventHistory {
     bytes += size;
   }
 
-  /** Begins with other tables: to empty these would keep publishers waiting. */
+  /** Replaces the maps, because emptying them would block publishers. */
   @Override
   public int clear() {
     synchronized (writing) {

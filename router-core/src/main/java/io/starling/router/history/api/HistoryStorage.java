@@ -13,30 +13,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /**
- * Keeps histories that outlive the node.
+ * Stores durable histories.
  *
  * <p>Threads: safe for all; only {@link #handOver} waits for a disk.
  */
 @FunctionalInterface
 public interface HistoryStorage {
 
-  /** Remembers all in memory, where no storage was set up. */
+  /** Keeps all histories in memory, for a router without storage. */
   HistoryStorage NONE = (realm, settings, stamps) -> new HistoryInMemory(settings, stamps);
 
   /**
-   * Events of one node for another one to keep.
+   * A batch of one node's events for another node to replicate.
    *
-   * @param match of the history
-   * @param uri of the history
-   * @param events in the form that storages have agreed on; perhaps none, but a question
+   * @param match the history's match policy
+   * @param uri the history's topic or pattern
+   * @param events in the storage's wire format; a batch without events is a query
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Copy(Uri realm, MatchPolicy match, Uri uri, byte[] events) {}
 
-  /** Has other nodes keep copies; from any thread. */
+  /** Sends events to other nodes for replication. Any thread can call it. */
   interface Copier {
 
-    /** Returns the nodes that can keep some now. */
+    /** Returns the nodes that can store replicas now. */
     List<RemoteNode> nodes();
 
     /** Returns whether all members of the cluster can be reached. */
@@ -45,21 +45,21 @@ public interface HistoryStorage {
     }
 
     /**
-     * Sends a copy.
+     * Sends a batch.
      *
-     * @param then takes what {@link #keep} has told there; {@link #REFUSED} also when the node does
-     *     not answer within some seconds
+     * @param then gets the remote result of {@link #keep}, or {@link #REFUSED} after a few seconds
+     *     without a reply
      */
     void copy(RemoteNode to, Copy copy, LongConsumer then);
   }
 
-  /** Says that a node does not keep a copy. */
+  /** The result when a node does not store a batch. */
   long REFUSED = -1;
 
   /**
-   * Opens the history of a topic or pattern with the events that it has.
+   * Opens the history of a topic or pattern, with its stored events.
    *
-   * @param stamps those of the realm
+   * @param stamps the realm's stamp source
    */
   EventHistory open(Uri realm, HistorySettings settings, Stamps stamps);
 
@@ -96,12 +96,12 @@ public interface HistoryStorage {
     return CompletableFuture.completedFuture(Place.START);
   }
 
-  /** Returns what keeps the retained events. */
+  /** Returns the storage of retained events. */
   default RetainedStorage retained() {
     return RetainedStorage.NONE;
   }
 
-  /** Says who has other nodes keep copies. */
+  /** Sets the sender for replication. */
   default void copyBy(Copier copier) {}
 
   /**
@@ -118,11 +118,11 @@ public interface HistoryStorage {
   }
 
   /**
-   * Keeps events of another node.
+   * Stores a replica of another node's events.
    *
    * @param sender the name of that node
-   * @param then takes the number of the last one that is on disk, 0 for none, or {@link #REFUSED};
-   *     from any thread
+   * @param then called on any thread with the number of the last event on disk, 0 for none, or
+   *     {@link #REFUSED}
    */
   default void keep(String sender, Copy copy, LongConsumer then) {
     then.accept(REFUSED);

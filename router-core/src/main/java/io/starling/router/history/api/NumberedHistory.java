@@ -6,9 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history whose events have numbers, so that somebody can read on from a {@link Place}.
+ * A history with numbered events, so that a reader can continue from a {@link Place}.
  *
- * <p>Threads: safe for all. All that it adds may wait for a disk, and is called by {@link #search}.
+ * <p>Threads: safe for all. Unless noted, its methods may block on a disk, so call them through
+ * {@link #search}.
  */
 public interface NumberedHistory extends EventHistory {
 
@@ -33,15 +34,15 @@ public interface NumberedHistory extends EventHistory {
   }
 
   /**
-   * Returns the next events behind a place.
+   * Returns the next events after a position.
    *
-   * @param others what other nodes have: their {@link #part}s
+   * @param others the other nodes' {@link #part}s
    * @param missing how many members' parts are missing. Unless it is 0, the page waits for events
    *     that only they may have
    */
   EventPage next(PageRequest request, List<byte[]> others, int missing);
 
-  /** Returns what this node has behind a place, in the form that storages have agreed on. */
+  /** Returns this node's events after a position, in the storage's wire format. */
   byte[] part(PageRequest request);
 
   /**
@@ -66,13 +67,13 @@ public interface NumberedHistory extends EventHistory {
     return 0;
   }
 
-  /** Returns which events the logs of another node have, from the place of its {@link #part} on. */
+  /** Returns the extents of another node's logs, from the start of its {@link #part}. */
   List<LogExtent> extents(byte[] part);
 
   /**
-   * Returns the place behind an event; null when this node does not have it, or not any more. What
-   * other nodes published within the ten seconds before it comes again: nobody knows whether it was
-   * there before. Only the event's own sequence has a mark.
+   * Returns the position after an event, or null if this node does not store it. Other nodes'
+   * events from the ten seconds before it are read again, because the reader may not have seen
+   * them. Only the event's own sequence has a mark.
    */
   @Nullable Place behind(long publication);
 }

@@ -88,7 +88,7 @@ public record Place(
     return new Place(unixMillis, Collections.emptySortedMap());
   }
 
-  /** Returns whether a sequence was begun. */
+  /** Returns whether the position has a number for a sequence. */
   public boolean has(long sequence) {
     return numbers.containsKey(sequence);
   }
@@ -155,7 +155,7 @@ public record Place(
     return unixMillis == since ? this : new Place(unixMillis, numbers, marks, scope);
   }
 
-  /** Returns the position of a reader that has read what either has. */
+  /** Returns the position of a reader that has read the events of both positions. */
   public Place merged(Place other) {
     TreeMap<Long, Long> allNumbers = new TreeMap<>(numbers);
     other.numbers.forEach((sequence, number) -> allNumbers.merge(sequence, number, Math::max));

@@ -3,9 +3,9 @@ package io.starling.router.history.api;
 import io.starling.router.memory.KeptEvent;
 
 /**
- * An event of a durable history, as somebody reads it who goes on from a {@link Place}.
+ * An event of a durable history, with the numbers that advance a {@link Place}.
  *
- * @param sequence tells which node has written it
+ * @param sequence identifies the node that wrote it
  * @param number its number in that sequence
  * @param unixMillis when it was published, in milliseconds since 1970 in UTC
  * @param lineage see {@link Place.Mark}

@@ -4,30 +4,30 @@ import io.starling.settings.Instants;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** With which event of a durable history somebody begins to read. */
+/** Where a reader starts in a durable history. */
 public sealed interface Start {
 
-  /** With the next event that is published. */
+  /** At the next event that is published. */
   record Now() implements Start {}
 
-  /** With the oldest event that is left. */
+  /** At the oldest stored event. */
   record Earliest() implements Start {}
 
-  /** Behind an event. What could have been missed then comes again. */
+  /** After an event. Events that the reader may have missed are delivered again. */
   record AfterPublication(long publication) implements Start {}
 
-  /** With the first event published at or after a time. */
+  /** At the first event published at or after a time. */
   record Since(Instant time) implements Start {}
 
-  /** Behind a place. Nothing is missed, and nothing comes twice. */
+  /** After a position, without gaps or duplicates. */
   record After(Place place) implements Start {}
 
-  /** The forms that {@link #of} takes, for errors. */
+  /** Lists the forms that {@link #of} accepts, for error messages. */
   String FORMS =
       "expected now, earliest, a publication id, a time like 2026-11-20T10:30:00Z, or"
           + " an event position";
 
-  /** Returns what a client or a document says, or null when it says nothing of this kind. */
+  /** Parses a value from a client or a document. Returns null if it is invalid. */
   static @Nullable Start of(@Nullable Object value) {
     return switch (value) {
       case Long publication when publication > 0 -> new AfterPublication(publication);
