@@ -20,14 +20,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes down the messages that an administrator wants to see. They are fetched every moment; when
- * nobody does that any more, it ends by itself.
+ * Records the messages that an administrator is tracing. The administrator polls them, and the
+ * trace ends when the polling stops.
  *
- * <p>Threads: safe for all, but for the timer, which belongs to the loop that has begun it.
+ * <p>Threads: safe for all, except the timer, which belongs to the loop that started it.
  */
 final class Trace extends Timer implements Observer {
 
-  /** Longer payloads are told by their size, so that a trace stays small. */
+  /** Larger payloads are shown only by their size, so that a trace stays small. */
   static final int PAYLOAD_MAX = 2 << 10;
 
   /** The memory of a line without its URI and payload, in bytes. */
@@ -36,9 +36,9 @@ final class Trace extends Timer implements Observer {
   private static final long PATIENCE = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * What was taken down since the last time.
+   * The lines recorded since the last fetch.
    *
-   * @param leftOut for how many more there was no room
+   * @param leftOut how many more were dropped for lack of room
    */
   record Lines(List<Map<String, @Nullable Object>> lines, long leftOut) {}
 
@@ -55,12 +55,12 @@ final class Trace extends Timer implements Observer {
   private long fetched;
 
   /**
-   * Makes a trace that has seen nothing.
+   * Creates an empty trace.
    *
-   * @param name tells it from others
-   * @param loop keeps its time
-   * @param hasPayloads whether it has the arguments of messages
-   * @param linesMax how many messages it takes down until it is fetched
+   * @param name its identifier
+   * @param loop runs its timer
+   * @param hasPayloads whether it records the arguments of messages
+   * @param linesMax the maximum number of lines between two fetches
    */
   Trace(String name, Loop loop, TraceFilter filter, boolean hasPayloads, int linesMax) {
     this.name = name;
@@ -84,7 +84,7 @@ final class Trace extends Timer implements Observer {
     return name.equals(other);
   }
 
-  /** Looks on, on the loop that keeps its time. */
+  /** Starts recording. Call it on the timer's loop. */
   void begin() {
     loop.observers().add(this);
     loop.timers().schedule(this, loop.now() + PATIENCE);
@@ -99,7 +99,7 @@ final class Trace extends Timer implements Observer {
 
   private synchronized void add(Passage passage, long now) {
     boolean isUnsure = !filter.isOfParty(passage);
-    // What may be of others leaves room for what is wanted.
+    // Uncertain matches may fill only half, to leave room for certain ones.
     if (lines.size() == linesMax || (isUnsure && unsure >= linesMax / 2) || !reserve(passage)) {
       leftOut++;
       return;
@@ -121,7 +121,7 @@ final class Trace extends Timer implements Observer {
     return memory.tryResize(memory.bytes() + size);
   }
 
-  /** The router itself is told passwords, and answers with tickets: nobody else sees these. */
+  /** Hides payloads of the router's own URIs, because they can contain passwords and tickets. */
   private static void addPayload(Map<String, @Nullable Object> line, Passage passage) {
     Payload payload = passage.message().payload();
     long size = ValueSize.of(payload);
@@ -135,7 +135,7 @@ final class Trace extends Timer implements Observer {
     }
   }
 
-  /** Returns what was taken down since the last time. */
+  /** Removes and returns the recorded lines. */
   synchronized Lines fetch(long now) {
     Lines present = new Lines(lines, leftOut);
     lines = new ArrayList<>();

@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which messages a trace has; null stands for any. Those of a session, a user or an address come
- * from there or go there. Who has published an event on another node is not known here, so whoever
- * has asked finds out.
+ * Selects the messages of a trace; null matches anything. A session, user or address matches the
+ * sender or the receiver. This node does not know the publisher of another node's event, so the
+ * requester must filter those.
  *
  * @param uri a topic or procedure, in which {@code *} stands for any characters
  * @param session 0 for any
@@ -24,7 +24,7 @@ record TraceFilter(
     long session,
     @Nullable String address) {
 
-  /** Reads what an administrator has asked for. */
+  /** Parses a call's keyword arguments. */
   static TraceFilter of(MetaCall call) {
     return new TraceFilter(
         call.textKeyword("realm"),
@@ -39,7 +39,7 @@ record TraceFilter(
     return realm == null ? null : Uri.of(realm);
   }
 
-  /** Returns whether a message is wanted, or may be. */
+  /** Returns whether a message matches, or might match because its sender is unknown. */
   boolean mayFit(Passage passage) {
     return (realm == null || realm.equals(passage.realm().text()))
         && (uri == null
@@ -48,14 +48,14 @@ record TraceFilter(
         && !isOfTrace(passage);
   }
 
-  /** Returns whether a message comes from a party that is wanted, or goes there. */
+  /** Returns whether the sender or receiver matches the user, session and address. */
   boolean isOfParty(Passage passage) {
     return (user == null || isOf(passage, party -> party.authid().equals(user)))
         && (session == 0 || isOf(passage, party -> party.session() == session))
         && (address == null || isOf(passage, party -> address.equals(party.address())));
   }
 
-  /** A trace that saw its own lines would never rest. */
+  /** Excludes trace calls, which would otherwise feed the trace endlessly. */
   private static boolean isOfTrace(Passage passage) {
     Uri procedure = passage.uri();
     return procedure != null

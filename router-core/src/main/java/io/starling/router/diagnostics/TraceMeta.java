@@ -28,9 +28,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What administration asks all nodes: which messages pass, which were lost, which logins were
- * refused, and the reports of each node's {@link io.starling.router.port.Reporter}. No client can
- * call this, and it is about all realms.
+ * Internal procedures that collect traces, losses, refused logins and each {@link
+ * io.starling.router.port.Reporter}'s reports from all nodes. They cover all realms, and no client
+ * can call them.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -42,15 +42,14 @@ public final class TraceMeta {
   private final Observers observers;
 
   /**
-   * Makes the procedures.
+   * Creates the procedures.
    *
-   * @param observers of this node
+   * @param observers this node's observers
    */
   public TraceMeta(Observers observers) {
     this.observers = observers;
   }
 
-  /** Adds them to those of a realm. */
   public void addTo(MetaProcedures procedures) {
     add(procedures, FetchTrace.class, this::passages);
     add(procedures, ListLosses.class, _ -> observers.losses().stream().map(Views::of).toList());
@@ -103,9 +102,7 @@ public final class TraceMeta {
         });
   }
 
-  /**
-   * The answer has a pair for each node: its name, null for the one that was asked, and its part.
-   */
+  /** Adds a procedure that returns a (name, result) pair per node. This node's name is null. */
   private static <Q extends NodeRequest<List<?>>> void add(
       MetaProcedures procedures, Class<Q> type, Function<MetaCall, List<?>> part) {
     procedures.gather(
@@ -126,9 +123,7 @@ public final class TraceMeta {
         });
   }
 
-  /**
-   * Returns the lines of a trace since the last time, which begins it, and how many are missing.
-   */
+  /** Returns a trace's new lines and the number dropped. The first call starts the trace. */
   private List<?> passages(MetaCall call) {
     Trace.Lines fetched = trace(call).fetch(call.loop().now());
     return List.of(fetched.lines(), fetched.leftOut());

@@ -17,12 +17,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What administrators are told of a message. */
+/** Formats messages and losses for administrators. */
 final class Views {
 
   private Views() {}
 
-  /** Returns a message that passes. */
+  /** Formats a traced message. */
   static Map<String, @Nullable Object> of(Passage passage, long unixMillis) {
     Map<String, @Nullable Object> view =
         view(
@@ -55,7 +55,7 @@ final class Views {
     return view;
   }
 
-  /** Returns messages that were lost, with what to do. */
+  /** Formats a loss, with its remedy. */
   static Map<String, @Nullable Object> of(Loss loss) {
     Map<String, @Nullable Object> view =
         view(loss.unixMillis(), loss.realm(), loss.type(), loss.uri(), loss.from(), loss.to());

@@ -1,5 +1,5 @@
 /**
- * What administrators see of messages: those that pass, and those that were lost.
+ * Message traces and losses, for administrators.
  *
  * <p>Threads: as each class says.
  */

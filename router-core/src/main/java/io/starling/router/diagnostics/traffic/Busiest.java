@@ -21,17 +21,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: belongs to one thread at a time.
  */
-@SuppressWarnings(
-    "EnumOrdinal") // Nodes tell each other the values in this order; new ones go last.
+@SuppressWarnings("EnumOrdinal") // Nodes exchange the values in this order; add new ones last.
 public final class Busiest {
 
   private static final Measure[] MEASURES = Measure.values();
   private static final List<Measure> OF_CLIENTS = List.of(MEASURES);
 
-  /** What has traffic: the name of its list, that of its own, and what is counted. */
+  /** A kind of ranking, with its list name, key field, measures and sort order. */
   @SuppressWarnings("ImmutableEnumChecker") // The lists are immutable.
   public enum Kind {
-    /** Calls that are answered slowly come first. */
+    /** Sorted by total call time. */
     PROCEDURE(
         "procedures",
         "uri",
@@ -78,10 +77,10 @@ public final class Busiest {
   }
 
   /**
-   * The traffic of one.
+   * The traffic of one subject.
    *
-   * @param authid of a session's user or of a caller, otherwise empty
-   * @param address of a session's client, or null
+   * @param authid a session's user or a caller, otherwise empty
+   * @param address a session's client address, or null
    */
   @SuppressWarnings("ArrayRecordComponent") // Rows are never compared.
   private record Row(Name name, String authid, @Nullable String address, long[] sums) {
@@ -122,7 +121,7 @@ public final class Busiest {
 
   private final Map<Name, Row> rows = new HashMap<>();
 
-  /** Makes an empty ranking. */
+  /** Creates an empty ranking. */
   public Busiest() {}
 
   /** Adds the traffic of a procedure, topic, user or address. */
@@ -130,7 +129,7 @@ public final class Busiest {
     add(new Row(new Name(kind, realm, name), "", null, sums));
   }
 
-  /** Adds the traffic of a session, which is that of its user and of its client's address, too. */
+  /** Adds a session's traffic, and also counts it for its user and its address. */
   public void addSession(String realm, Party client, long[] sums) {
     String address = client.address();
     Name name = new Name(Kind.SESSION, realm, "" + client.session());
@@ -177,7 +176,7 @@ public final class Busiest {
     return sums;
   }
 
-  /** Returns those of each kind that are among the first by any measure. */
+  /** Returns the rows that are among the top {@code limit} of their kind by any measure. */
   public Busiest first(int limit) {
     Busiest first = new Busiest();
     for (Kind kind : Kind.values()) {

@@ -25,10 +25,10 @@ public final class MeasuredProcedures {
   private static final Uri OTHERS = Uri.of("others");
 
   /**
-   * The ended calls under one name.
+   * The completed calls under one name.
    *
    * @param first the procedure of the first call; the counts last while it is selected
-   * @param times has no calls that were refused on arrival
+   * @param times excludes calls that were refused on arrival
    */
   public record Counts(Uri first, LongAdder calls, LongAdder errors, DurationHistogram times) {
 

@@ -11,14 +11,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose messages a loop has handled in about the last minute. There is room for some thousand; when
- * it is full, those who have many messages take the places of those who have few.
+ * Tracks a loop's traffic by subject for about the last minute. It has a few thousand slots. When
+ * they are full, busy subjects displace quiet ones.
  *
  * <p>Threads: belongs to one loop.
  */
 public final class RecentTraffic {
 
-  /** The most in one minute. */
+  /** Maximum number of subjects in one minute. */
   static final int SUBJECTS_MAX = 1 << 13;
 
   /** Limits what long URIs add to one minute's subjects, because no account pays for them. */
@@ -26,12 +26,12 @@ public final class RecentTraffic {
 
   private static final int ORDINARY_URI_BYTES = 128;
 
-  /** Topics have no objects of their own, but places, which they may have to share. */
+  /** Topics have no objects of their own, so they compete for this many hash slots. */
   static final int TOPICS_MAX = 1 << 10;
 
   /**
-   * When all places are taken, one of so many messages asks for a place in the name of all, since
-   * that takes longer than to count. A prime number, so that those who take turns are all heard.
+   * When all slots are taken, only one in this many messages competes for one, because that costs
+   * more than counting. It is prime, so that subjects that alternate all get a chance.
    */
   private static final int ASKING = 17;
 
@@ -56,7 +56,7 @@ public final class RecentTraffic {
     this.begun = now;
   }
 
-  /** Returns the number of the minute that runs. */
+  /** Returns the number of the current minute. */
   int minute(long now) {
     if (now - begun >= MINUTE) {
       begin((now - begun) / MINUTE);
@@ -77,7 +77,7 @@ public final class RecentTraffic {
     present = new ArrayList<>();
   }
 
-  /** Takes up somebody who has had nothing in this minute; false when there is no room. */
+  /** Gives a subject a slot for its first traffic in this minute. False if there is no room. */
   boolean takes(Traffic traffic) {
     if (present.size() < SUBJECTS_MAX && tryGrow(excessOf(traffic))) {
       present.add(traffic);
@@ -122,7 +122,7 @@ public final class RecentTraffic {
     traffic.addMessage(one, bytes, now);
   }
 
-  /** Returns what counts a user's calls of a procedure, or null if busier pairs have its slots. */
+  /** Returns the counters of a user's calls of a procedure; null if busier pairs have its slots. */
   public @Nullable Traffic ofCaller(Uri realm, String user, Uri procedure, long now) {
     int hash = (procedure.hashCode() * 31 + user.hashCode()) * 31 + realm.hashCode();
     int first = (hash * 0x9E3779B9) >>> 16; // Similar names must not get neighboring slots.
@@ -166,7 +166,7 @@ public final class RecentTraffic {
     }
   }
 
-  /** Hands over what all had in the last minute, by the numbers of the measures. */
+  /** Visits each subject with its sums for the last minute, indexed by measure ordinal. */
   public void forEach(long now, BiConsumer<Subject, long[]> consumer) {
     int running = minute(now);
     double rest = 1 - (double) (now - begun) / MINUTE;

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Tells operators which calls were slow, if they want to know. There are at most a few lines a
- * second for all loops; the next line tells how many were left out.
+ * Logs slow calls, if enabled. All loops together log at most a few lines a second, and the next
+ * line has the number that were suppressed.
  *
  * <p>Threads: safe for all.
  */
@@ -23,12 +23,12 @@ public final class SlowCalls {
   private static final long SECOND = 1_000_000_000;
 
   /**
-   * A call that has ended.
+   * A completed call.
    *
-   * @param caller who called, for people
-   * @param callee who answered, or was to
-   * @param nanos its time
-   * @param ofCallee the part of it that the callee took
+   * @param caller a readable name of the caller
+   * @param callee the callee that answered, or should have
+   * @param nanos the total duration
+   * @param ofCallee the nanoseconds spent at the callee
    */
   public record SlowCall(
       Uri realm, Uri procedure, String caller, String callee, long nanos, long ofCallee) {}
@@ -38,20 +38,20 @@ public final class SlowCalls {
   private final AtomicLong leftOut = new AtomicLong();
   private volatile long least = Long.MAX_VALUE;
 
-  /** Makes one that tells nothing. */
+  /** Creates a disabled log. */
   public SlowCalls() {}
 
-  /** Says from which time on a call is slow; zero for never. */
+  /** Sets the threshold for slow calls. Zero disables the log. */
   public void setLeast(Duration time) {
     least = time.isZero() ? Long.MAX_VALUE : time.toNanos();
   }
 
-  /** Returns whether a call that took so many nanoseconds is to be told of. */
+  /** Returns whether a duration in nanoseconds reaches the threshold. */
   public boolean isSlow(long nanos) {
     return nanos >= least;
   }
 
-  /** Tells of a call, unless there were too many lately. */
+  /** Logs a call, unless the rate limit is reached. */
   public void add(SlowCall call, long now) {
     if (!hasRoom(now)) {
       leftOut.incrementAndGet();
@@ -72,11 +72,11 @@ public final class SlowCalls {
     line.log("a call was slow");
   }
 
-  /** Returns whether a line may be written at a time. */
+  /** Takes one line from the rate limit, if there is one left. */
   boolean hasRoom(long now) {
     long present = Math.floorDiv(now, SECOND);
     long last = second.get();
-    // The time of another loop may be in the second before.
+    // Another loop's clock may still be in the previous second.
     if (present > last && second.compareAndSet(last, present)) {
       lines.set(0);
     }

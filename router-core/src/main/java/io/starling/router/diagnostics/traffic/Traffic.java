@@ -6,42 +6,42 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one session, one callee or one topic has had in about the last minute: in the minute that
- * runs, and in the part of the one before that is no longer ago.
+ * The traffic of one session, callee or topic in a sliding window of about a minute: the current
+ * minute, plus a proportional part of the previous one.
  *
  * <p>Threads: belongs to one loop.
  */
-@SuppressWarnings("EnumOrdinal") // Places of an array that is never stored.
+@SuppressWarnings("EnumOrdinal") // Indexes an array that is never stored.
 public final class Traffic {
 
   /** What is counted. */
   public enum Measure {
-    /** Calls that a session has made, or that a callee got. */
+    /** Calls that a session made, or that a callee received. */
     CALLS,
-    /** Events that a session has published, or that a topic got. */
+    /** Events that a session published, or that a topic received. */
     EVENTS,
-    /** The payload of these, in octets. */
+    /** The payload bytes of those calls and events. */
     BYTES,
     /** Calls that were not answered with a result. */
     ERRORS,
-    /** How long callees had the calls, in nanoseconds. */
+    /** The time that calls spent at callees, in nanoseconds. */
     TIME,
     /** Events that slow sessions have missed. */
     DROPS,
-    /** What waits now: octets for a session, calls for a callee. */
+    /** The current backlog: bytes for a session, calls for a callee. */
     QUEUE
   }
 
   private static final int MEASURES = Measure.values().length;
   private static final long[] NONE = {};
 
-  /** Takes the place of the session id in a subject that covers all sessions of a user. */
+  /** Replaces the session id in a subject that covers all sessions of a user. */
   private static final long CALLER = -1;
 
   /**
-   * Whose traffic it is.
+   * The owner of some traffic.
    *
-   * @param client whose session it is; unknown for a topic, and only a user for a caller
+   * @param client the session; unknown for a topic, and only a user for a caller
    * @param uri the topic, or the procedure of a callee or caller; null for all that a session sends
    */
   public record Subject(Uri realm, Party client, @Nullable Uri uri) {
@@ -74,15 +74,15 @@ public final class Traffic {
   private final RecentTraffic recent;
   private final Subject subject;
 
-  /** Of two minutes, the even one first; made when there is something to count. */
+  /** The counters of two minutes, the even one first. Allocated lazily. */
   private long[] counts = NONE;
 
   private int minute;
 
-  /** How often others wanted its place since the minute began. */
+  /** How often other subjects have competed for its slot in this minute. */
   private int challenges;
 
-  /** Makes one without traffic; it is known to nobody until something is counted. */
+  /** Creates empty counters, which take no slot until something is counted. */
   public Traffic(RecentTraffic recent, Subject subject) {
     this.recent = recent;
     this.subject = subject;
@@ -112,7 +112,7 @@ public final class Traffic {
     }
   }
 
-  /** Adds a call that has ended after so many nanoseconds. */
+  /** Adds a completed call, with its duration in nanoseconds. */
   public void addCall(long time, boolean hasFailed, long now) {
     if (isCounted(now)) {
       int place = placeOf(minute);
@@ -149,15 +149,15 @@ public final class Traffic {
     return subject;
   }
 
-  /** Returns the last minute in which it had something; 0 for none. */
+  /** Returns the last minute in which it had traffic, or 0. */
   int minute() {
     return minute;
   }
 
   /**
-   * Others want its place, so many times.
+   * Records that other subjects have competed for its slot.
    *
-   * @return whether it has to go, since others wanted it more often than it was used
+   * @return whether it must give up the slot, because it has more challenges than messages
    */
   boolean yields(int times) {
     int place = placeOf(minute);
@@ -166,7 +166,7 @@ public final class Traffic {
         > counts[place + Measure.CALLS.ordinal()] + counts[place + Measure.EVENTS.ordinal()];
   }
 
-  /** It has lost its place, or was quiet for long: it needs a place to be counted again. */
+  /** Resets it after it lost its slot or was idle. It needs a new slot to count again. */
   void forget() {
     minute = 0;
     counts = NONE;
@@ -175,8 +175,8 @@ public final class Traffic {
   /**
    * Returns all measures.
    *
-   * @param present the minute that runs
-   * @param rest how much of the minute before is no longer than a minute ago, from 0 to 1
+   * @param present the current minute
+   * @param rest the fraction of the previous minute that is still in the window, from 0 to 1
    */
   long[] sums(int present, double rest) {
     long[] sums = new long[MEASURES];
