@@ -423,7 +423,7 @@ public final class RouterLoop {
    * To stop without interrupting calls, call this every few milliseconds until no session is left.
    *
    * @param most the maximum number to close, so that clients do not all reconnect at once
-   * @return the number of sessions that remain open
+   * @return the number of open sessions left in the drain's scope
    */
   public int partFromIdle(int most, DisconnectMode disconnectMode, long now) {
     loop.setNow(now);

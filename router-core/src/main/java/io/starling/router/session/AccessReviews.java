@@ -142,8 +142,8 @@ final class AccessReviews extends Timer {
   }
 
   /**
-   * Revokes what the grants refuse, and queues the questions for the authorizer. Returns the work
-   * done.
+   * Revokes what the grants refuse, and queues the checks that need the authorizer. Returns the
+   * number of items checked.
    *
    * @param round null to check everything
    */

@@ -47,7 +47,7 @@ final class AccessRound {
     this.end = new Confirmations(_ -> onEnd.accept(this));
   }
 
-  /** Adds a reauthorization. A null URI stands for all. */
+  /** Adds a reauthorization. A null URI means all URIs. */
   void add(@Nullable Uri uri, Confirmations caller) {
     caller.expect();
     callers.add(caller);

@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a session has taken of limits and of the loop's memory, and whether it may take more.
+ * Tracks and limits a session's use of quotas and routing memory.
  *
  * <p>Threads: belongs to the session's home loop.
  */
@@ -31,16 +31,16 @@ final class Allowance {
   private final LocalRealm realm;
   private final Loop loop;
 
-  /** What is counted; null while nothing is limited. Other threads only test it for null. */
+  /** Null while no quota applies. Other threads only test it for null. */
   private volatile @Nullable SessionQuota quota;
 
-  /** What it has taken of the loop's {@link RoutingShare}. */
+  /** The bytes taken from the loop's {@link RoutingShare}. */
   private long memory;
 
   /** The part of {@link #memory} that was charged to the {@link #account}. */
   private long leased;
 
-  /** What its user's share contains of {@link #memory}; correct within a factor of two. */
+  /** The {@link #memory} reported to the user's share; correct within a factor of two. */
   private long attributed;
 
   private @Nullable Lease<?> identity;
@@ -51,7 +51,7 @@ final class Allowance {
     this.loop = loop;
   }
 
-  /** Begins to count; returns the limit for which the session is refused, or null. */
+  /** Charges a new session. Returns the exceeded limit, or null if the session is admitted. */
   @Nullable LimitExceeded enterRealm() {
     LimitExceeded limit =
         leaseIdentity(session.principal()) ? enterQuota() : session.memoryExceeded();
@@ -101,7 +101,7 @@ final class Allowance {
         && !session.principal().rights().equals(Principal.Rights.RECOVERY);
   }
 
-  /** Applies the present limits of the realm and the groups to what the session has. */
+  /** Applies the current limits of the realm and the groups to the session's usage. */
   void limitsChanged(int registrations, int subscriptions, int calls) {
     Quotas ofGroups = realm.groupLimits(session);
     if (quota != null && quota.ofGroups().equals(ofGroups) && isCounted(ofGroups)) {
@@ -125,7 +125,7 @@ final class Allowance {
     return quota == null ? realm.quota().limit(which) : quota.limit(which);
   }
 
-  /** Returns why a session that has so many of something may not have one more, or null. */
+  /** Returns the per-session limit that one more of a resource would exceed, or null. */
   private @Nullable LimitExceeded excess(Resource resource, int has) {
     Quota which = resource.perSession();
     if (which == null) {
@@ -218,12 +218,12 @@ final class Allowance {
 
   // ------------------------------------------------------------------------------- messages
 
-  /** Returns whether no message is too much. */
+  /** Returns whether no quota applies to the session's messages. */
   boolean isFree() {
     return quota == null;
   }
 
-  /** Counts a message; returns the limit that it is over, or null. */
+  /** Charges a message. Returns the exceeded limit, or null. */
   @Nullable LimitExceeded take(long payload) {
     return quota == null ? null : quota.take(payload);
   }
@@ -238,18 +238,18 @@ final class Allowance {
     return quota == null ? null : quota.takeRequest(now);
   }
 
-  /** Returns the limit that a message without a rate is over, or null. */
+  /** Checks only the payload size. Returns the exceeded limit, or null. */
   @Nullable LimitExceeded tooLarge(long payload) {
     return quota == null ? null : quota.tooLarge(payload);
   }
 
-  /** Counts what gives something back: it is never refused, but may end the session. */
+  /** Charges a message that is never refused, such as CANCEL. False if a flood ends the session. */
   boolean isNoFlood() {
     SessionQuota present = quota;
     return present == null || !present.charge(0) || !endsForFlood(present, 0);
   }
 
-  /** Ends the session if it sends many times what it may; returns whether it did. */
+  /** Ends the session if it far exceeds a rate limit, and returns whether it did. */
   boolean endsForFlood(LimitExceeded limitExceeded, long payload) {
     SessionQuota present = quota;
     return present != null
@@ -265,7 +265,7 @@ final class Allowance {
     return flood != null;
   }
 
-  /** The session has ended, and has given back what it had. */
+  /** Called when the session has ended and released its resources. */
   void end() {
     if (quota != null) {
       quota.end();

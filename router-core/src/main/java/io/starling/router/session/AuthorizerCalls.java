@@ -76,7 +76,7 @@ final class AuthorizerCalls {
     /** Set if the session is reauthorized while the authorizer may be reading older data. */
     boolean isOutdated;
 
-    /** Ends the authorizer's call, which holds the request. Only an open session pays for that. */
+    /** Cancels the call. It holds the request's memory, which only an open session pays for. */
     Runnable cancel = () -> {};
 
     private final Session session;

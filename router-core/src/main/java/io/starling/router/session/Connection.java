@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One transport connection and the sessions on it, one after the other (WAMP, "Sessions").
+ * One transport connection and its successive sessions (WAMP, "Sessions").
  *
  * <pre>
  *   Greeting --HELLO--> Joining --accepted--> Open --GOODBYE--> Greeting
@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
  *                                              v
  *                                         ShuttingDown --GOODBYE--> Closed
  *   Open --the router stops, or the credential expires--> HangingUp --a moment later--> Closed
- *   Open --transport gone, the session can be resumed--> Detached --too late--> Closed
+ *   Open --transport gone, the session can be resumed--> Detached --timeout--> Closed
  *   Greeting --HELLO for a session to be resumed--> Open, or a relay when its home is elsewhere
- *   Greeting, Joining --nobody can be let in just now--> Closed, without a word
+ *   Greeting, Joining --login postponed--> Closed, without ABORT
  *   any --ABORT, violation, refusal, time-out, transport gone--> Closed
  * </pre>
  *
@@ -55,7 +55,7 @@ public final class Connection extends Timer implements Work {
 
   static final String EXTENSIONS_KEY = "x_extensions";
 
-  /** What a client can use without probing; see {@code docs/protocol.md}. */
+  /** The extensions that WELCOME announces; see {@code docs/protocol.md}. */
   private static final List<String> EXTENSIONS =
       List.of(
           "ping",
@@ -81,7 +81,7 @@ public final class Connection extends Timer implements Work {
 
   @Nullable Connection previous;
 
-  /** Makes a connection that has to say HELLO in time. */
+  /** Creates a connection, and starts its HELLO timeout. */
   Connection(Loop loop, Sessions sessions, Link link, Origin origin) {
     this.loop = loop;
     this.sessions = sessions;
@@ -94,12 +94,12 @@ public final class Connection extends Timer implements Work {
     return origin;
   }
 
-  /** Schedules {@link #expired} for when nothing else happens. */
+  /** Schedules {@link #expired}, replacing the previous timeout. */
   void expireAfter(Duration time) {
     loop.timers().schedule(this, loop.now() + time.toNanos());
   }
 
-  /** Returns whether nothing more of this connection is read. */
+  /** Returns whether further messages are ignored. */
   public boolean isClosed() {
     return phase.isClosed();
   }
@@ -109,8 +109,8 @@ public final class Connection extends Timer implements Work {
     return phase.isJoining();
   }
 
-  /** Whether this attempt to join is under way. */
-  @SuppressWarnings("ReferenceEquality") // Each attempt is one of its own.
+  /** Returns whether a login attempt is the current phase. */
+  @SuppressWarnings("ReferenceEquality") // Attempts are compared by identity.
   boolean isIn(Joining attempt) {
     return phase == attempt;
   }
@@ -136,7 +136,7 @@ public final class Connection extends Timer implements Work {
     return present == null ? null : new Owner(present.realm().settings().uri(), present.id());
   }
 
-  /** Returns how exactly the next message must be what WAMP says. */
+  /** Returns how strictly the next message is parsed. */
   public Conformance conformance() {
     return phase instanceof Open open ? open.conformance() : phase.conformance();
   }
@@ -145,7 +145,7 @@ public final class Connection extends Timer implements Work {
 
   /** Handles a message of the client. */
   public void receive(Message message) {
-    if (phase instanceof Open open) { // Nearly always, and no virtual call.
+    if (phase instanceof Open open) { // The common case avoids a virtual call.
       open.receive(message);
     } else if (!isClosed()) {
       phase.receive(message);
@@ -154,7 +154,7 @@ public final class Connection extends Timer implements Work {
 
   // ------------------------------------------------------------------------------- sessions
 
-  /** Called when the client has joined: tells it so. */
+  /** Opens a new session, and sends WELCOME. */
   void opened(Session joined) {
     open(joined);
     sessions.opened(joined);
@@ -167,7 +167,7 @@ public final class Connection extends Timer implements Work {
     joined.joined();
   }
 
-  /** Called when the client has come back to its session: goes on with it. */
+  /** Moves a resumed session to this connection, and sends WELCOME. */
   void resumed(Session found, Resumption resumption, ResumeRequest request) {
     found.connection().handOver();
     found.moveTo(this);
@@ -213,7 +213,7 @@ public final class Connection extends Timer implements Work {
     return details;
   }
 
-  /** The session goes on with another connection: this one, dead or alive, is not needed. */
+  /** Closes this connection, but not its session, which has moved to another connection. */
   private void handOver() {
     boolean isDetached = isDetached();
     phase = new Ending.Closed(this);
@@ -225,20 +225,20 @@ public final class Connection extends Timer implements Work {
     }
   }
 
-  /** The session cannot be resumed by anybody. */
+  /** Ends a session that can no longer be resumed. */
   void abandon() {
     loop.count(Counter.SESSIONS_ABANDONED);
     close(CloseCause.RESUMED);
   }
 
-  /** The session that the client comes back to has its home on another loop. */
+  /** Relays this connection to the home loop of the session that it resumes. */
   void relayTo(Sessions home, LocalRealm realm, Hello hello) {
     LoopRelay relay = new LoopRelay(this, home, realm);
     leaveTo(relay);
     relay.begin(hello);
   }
 
-  /** The session that the client comes back to lives on another node. */
+  /** Relays this connection to the node of the session that it resumes. */
   void relayTo(RemoteNode node, LocalRealm realm, Hello hello) {
     NodeRelay relay = sessions.relays().to(node, this, realm);
     leaveTo(relay);
@@ -251,32 +251,29 @@ public final class Connection extends Timer implements Work {
     sessions.remove(this);
   }
 
-  /** Returns whether there is a session that waits for its client. */
+  /** Returns whether the session has lost its transport and can be resumed. */
   boolean isDetached() {
     return phase instanceof Detached;
   }
 
-  /** Returns whether there is a session of a realm, or somebody joins it. */
+  /** Returns whether the client has joined a realm, or is joining it. */
   public boolean isIn(LocalRealm realm) {
     return phase.isIn(realm);
   }
 
-  /** Ends the session because the router stops, whatever is under way. */
+  /** Ends the session because the router stops, even with calls in flight. */
   public void part(DisconnectMode disconnectMode) {
     phase.part(disconnectMode);
   }
 
-  /**
-   * Ends the session from the router's side, behind an answer to each of its open calls; the client
-   * has some time to say GOODBYE as well.
-   */
+  /** Fails the session's open calls, and sends GOODBYE. The client has a limited time to reply. */
   public void sayGoodbye(Uri reason, @Nullable String message) {
     phase.sayGoodbye(reason, message);
   }
 
   /**
-   * Hangs up without a word on a client that cannot be let in just now. It takes that for a lost
-   * connection and comes again by itself, which many client libraries do not after an ABORT.
+   * Closes the connection without ABORT, because the client cannot be admitted now. Many client
+   * libraries reconnect after a lost connection, but not after an ABORT.
    */
   public void postpone() {
     if (!isClosed()) {
@@ -292,8 +289,7 @@ public final class Connection extends Timer implements Work {
   }
 
   /**
-   * Called when a message cannot be read: its request fails, or the connection ends when it names
-   * none.
+   * Handles a malformed message: fails its request, or closes the connection if that is unknown.
    */
   public void violated(ProtocolViolation violation) {
     if (!isClosed()) {
@@ -306,7 +302,7 @@ public final class Connection extends Timer implements Work {
     violated(new ProtocolViolation(text));
   }
 
-  /** Tells the log that the client broke the protocol. */
+  /** Logs a protocol violation. */
   void tell(ProtocolViolation violation) {
     sessions.violations().add(sessionId(), violation, loop.now());
   }
@@ -340,7 +336,7 @@ public final class Connection extends Timer implements Work {
     }
   }
 
-  /** Ends the connection because its client sends many times what it may. */
+  /** Ends the connection because its client far exceeds a rate limit. */
   void flood(LimitExceeded limitExceeded) {
     if (!isClosed()) {
       loop.count(Counter.SESSIONS_FLOODING);
@@ -358,7 +354,7 @@ public final class Connection extends Timer implements Work {
     }
   }
 
-  /** Called when the transport is gone: the session ends, or waits for its client. */
+  /** Called when the transport is lost. The session is detached or ends. */
   void disconnected() {
     if (!phase.detach()) {
       end();
@@ -376,7 +372,7 @@ public final class Connection extends Timer implements Work {
     loop.outputs().send(link, message);
   }
 
-  /** Tells the client why, and ends everything. */
+  /** Sends ABORT, and closes the connection. */
   void abort(Uri reason, String text, CloseCause cause) {
     Map<String, Object> details = text.isEmpty() ? Map.of() : Map.of("message", text);
     Session session = phase.session();
@@ -387,7 +383,7 @@ public final class Connection extends Timer implements Work {
     close(cause);
   }
 
-  /** Ends everything, the transport as well. */
+  /** Ends the current phase, and closes the transport. */
   void close(CloseCause cause) {
     try {
       end();
@@ -401,14 +397,14 @@ public final class Connection extends Timer implements Work {
     leaveFor(new Ending.Closed(this));
   }
 
-  /** Goes on to another phase, and ends what belongs to the present one. */
+  /** Changes the phase, and releases the old phase's resources. */
   void leaveFor(Phase next) {
     Phase left = phase;
     phase = next;
     left.end();
   }
 
-  /** Goes on to another phase, which takes over what belongs to the present one. */
+  /** Changes the phase. The new phase takes over the old one's resources. */
   void enter(Phase next) {
     phase = next;
   }

@@ -5,7 +5,7 @@ import io.starling.router.port.Counter;
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
-/** The transport is gone, and the session waits for its client. */
+/** The phase in which a session has lost its transport and can be resumed. */
 final class Detached extends Phase {
 
   private final Session session;

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How many sessions of a realm wait for their clients, and what is kept for them.
+ * Counts and limits a realm's detached sessions and their buffered bytes.
  *
  * <p>Threads: safe for all.
  */
@@ -19,7 +19,7 @@ final class DetachedSessions {
     this.limits = limits;
   }
 
-  /** Adds a session with what is kept for it; false when there is no room. */
+  /** Adds a session and its buffered bytes. Returns false if a limit would be exceeded. */
   boolean enter(long kept) {
     if (sessions.incrementAndGet() > limits.detachedSessions()) {
       sessions.decrementAndGet();
@@ -32,7 +32,7 @@ final class DetachedSessions {
     return true;
   }
 
-  /** Adds to what is kept for a session; false when there is no room. */
+  /** Adds buffered bytes. Returns false if the limit would be exceeded. */
   boolean grow(long kept) {
     if (bytes.addAndGet(kept) > limits.detachedBytes()) {
       bytes.addAndGet(-kept);
@@ -41,7 +41,7 @@ final class DetachedSessions {
     return true;
   }
 
-  /** Removes a session and all that is kept for it. */
+  /** Removes a session and its buffered bytes. */
   void leave(long kept) {
     sessions.decrementAndGet();
     bytes.addAndGet(-kept);

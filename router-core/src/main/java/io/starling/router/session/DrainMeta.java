@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The procedures that {@linkplain SessionDrain drain} a session: the caller's own one, or for
- * administrators one on any node.
+ * The procedures that {@linkplain SessionDrain drain} a session. A client can drain its own
+ * session, and an administrator any session on any node.
  *
  * <p>Threads: belongs to one loop.
  */

@@ -93,7 +93,7 @@ final class DynamicRights implements DynamicPermissions {
     }
   }
 
-  /** Returns what the authorizer has to decide about a message, or null if nothing. */
+  /** Returns the request that the authorizer must decide for a message, or null. */
   private @Nullable AccessRequest question(Session session, Message message) {
     return switch (message) {
       case Call m when m.procedure().equals(TaskUris.START) -> taskQuestion(session, m);

@@ -12,8 +12,8 @@ import io.starling.wamp.serializer.UnrepresentableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes bytes of messages that are sent more than once or by another loop. A message with many
- * receivers is encoded once per format.
+ * Encodes messages that are sent more than once or by another loop. A message with many receivers
+ * is encoded once per format.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -26,9 +26,9 @@ final class Encoder {
   private ByteBuf scratch = Unpooled.EMPTY_BUFFER;
 
   /**
-   * Makes an encoder.
+   * Creates an encoder.
    *
-   * @param onRounded as that of {@link Serializers#Serializers(int, Runnable)}
+   * @param onRounded see {@link Serializers#Serializers(int, Runnable)}
    */
   Encoder(Runnable onRounded) {
     this.onRounded = onRounded;

@@ -9,7 +9,7 @@ import io.starling.wamp.message.Message;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.serializer.Conformance;
 
-/** There is no session any more, and the connection closes soon. */
+/** The phases after a session has ended, until the connection closes. */
 abstract class Ending extends Phase {
 
   private final CloseCause answered;
@@ -33,14 +33,14 @@ abstract class Ending extends Phase {
     connection.close(unanswered);
   }
 
-  /** The client has some time to answer the router's GOODBYE. */
+  /** Waits a limited time for the client's reply to the router's GOODBYE. */
   static final class ShuttingDown extends Ending {
 
     ShuttingDown(Connection connection) {
       super(connection, CloseCause.SHUTDOWN, CloseCause.GOODBYE_TIMEOUT);
     }
 
-    /** Whatever a client still sends behind the router's GOODBYE has no effect. */
+    /** Ignores violations after the router's GOODBYE. */
     @Override
     void violated(ProtocolViolation violation) {}
   }
@@ -76,7 +76,7 @@ abstract class Ending extends Phase {
     }
   }
 
-  /** Nothing more is read. */
+  /** Ignores all further messages. */
   static final class Closed extends Phase {
 
     Closed(Connection connection) {

@@ -19,14 +19,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells administrators by which subscriptions the sessions of a user would get an event now, and
- * whether too much waits for them. Nothing is sent.
+ * Reports to administrators which of a user's subscriptions would get an event now, and which
+ * sessions are slow receivers. It publishes nothing.
  *
  * <p>Threads: belongs to one loop.
  */
 final class EventProspects {
 
-  /** So many sessions of a user show what the others are like. */
+  /** Each loop reports only a sample of a user's sessions. */
   private static final int SESSIONS_MAX = 20;
 
   private final Realm realm;

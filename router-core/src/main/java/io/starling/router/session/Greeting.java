@@ -10,7 +10,7 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 
-/** The client has to say HELLO, for the first time or again. */
+/** The phase that waits for HELLO, on a new connection or after GOODBYE. */
 final class Greeting extends Unjoined {
 
   private final boolean hadSession;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeaviestSessions {
 
-  /** One round frees this part of the sessions' memory. */
+  /** One round frees an eighth of the sessions' memory. */
   private static final int PART = 8;
 
   /** An idle session with a few subscriptions holds less. */

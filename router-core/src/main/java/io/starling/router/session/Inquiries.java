@@ -31,7 +31,7 @@ final class Inquiries {
   private final Deque<Charged> waiting = new ArrayDeque<>(1);
 
   /**
-   * The decisions on the first inquiry's requests from {@link #next} on; null while one is open.
+   * The decisions on the first inquiry's requests, starting at {@link #next}. Null means pending.
    */
   private final List<@Nullable Decision> batch = new ArrayList<>();
 

@@ -30,16 +30,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt to join a realm, from HELLO to WELCOME: the authenticator decides, or the client
- * answers a challenge, in turns.
+ * A login, from HELLO to WELCOME. It alternates between waiting for the authenticator and waiting
+ * for the client's response to a challenge.
  *
  * <p>Threads: belongs to the connection's home loop.
  */
 final class Joining extends Unjoined {
 
   /**
-   * How long an authenticator may take, which is none of the client's fault. It lets logins wait
-   * while many come, and bounds its work itself: this is for one that was lost.
+   * Only a safeguard against a lost decision. It is long because the authenticator queues logins
+   * under load and bounds its own work, and the client is not to blame for that.
    */
   private static final Duration DECISION_MAX = Duration.ofMinutes(10);
 
@@ -57,12 +57,12 @@ final class Joining extends Unjoined {
   private final PendingLogins.Login memory;
   private final ParkedMessages parked;
 
-  /** What judges the answer to the last challenge; null before one. */
+  /** Verifies the response to the last challenge; null before the first one. */
   private @Nullable Answer answer;
 
   private boolean isDeciding;
 
-  /** Tells the authenticator that a decision is of no use any more. */
+  /** Completed when the authenticator's decision is no longer needed. */
   private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
   Joining(Connection connection, Hello hello, LocalRealm realm) {
@@ -82,7 +82,7 @@ final class Joining extends Unjoined {
     return realm.equals(other);
   }
 
-  /** Asks the authenticator who this is. */
+  /** Starts the authentication. */
   void begin() {
     if (!keeps(hello) || !keeps(link.keptForLogin())) {
       return;
@@ -125,8 +125,8 @@ final class Joining extends Unjoined {
     if (message instanceof Abort) {
       connection.close(CloseCause.PEER_ABORT);
     } else if (isDeciding) {
-      // An authenticator takes its time: what was read already waits until it has decided. Before
-      // that the client is read from, or nobody would see it go.
+      // Messages that were already read wait for the decision. Reading pauses only after the first
+      // one, so that a disconnect is noticed until then.
       if (parked.count() == PARKED_MAX) {
         connection.violate(
             "the client sent too many messages before the router answered its login");
@@ -166,10 +166,10 @@ final class Joining extends Unjoined {
   }
 
   /**
-   * The authenticator has decided after its question had returned: reads on.
+   * Resumes reading after an asynchronous decision.
    *
-   * @return the messages that came meanwhile, which follow the decision; null when nobody waits for
-   *     it any more
+   * @return the parked messages, to be handled after the decision; null if the login no longer
+   *     waits for it
    */
   @Nullable List<Message> wakeUp() {
     if (!isDeciding || !connection.isIn(this)) {
@@ -179,7 +179,7 @@ final class Joining extends Unjoined {
     return parked.takeAll();
   }
 
-  /** Does what the authenticator has decided. */
+  /** Applies the authenticator's decision. */
   void take(Step step) {
     if (!connection.isIn(this)) {
       return;
@@ -244,7 +244,7 @@ final class Joining extends Unjoined {
     connection.opened(joined);
   }
 
-  /** Returns what lets the new session outlive its transport, or null when that is not wanted. */
+  /** Returns the new session's resumption state, or null if it is not resumable. */
   private @Nullable Resumption resumption(LocalRealm assigned) {
     SerializerFormat format = link.format();
     if (hello.details().resume() == null || !loop.limits().resume().isOffered() || format == null) {
@@ -265,7 +265,6 @@ final class Joining extends Unjoined {
     connection.postpone();
   }
 
-  /** Nobody waits for the decision any more. */
   @Override
   void end() {
     gone.complete(null);

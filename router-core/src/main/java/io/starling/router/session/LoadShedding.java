@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Has all loops know how short of memory the node is, and at the last stage end the sessions that
- * take most: each loop weighs its own, and the last loop to finish chooses the {@link
+ * Passes the node's memory pressure to all loops. At the highest stage, it closes the largest
+ * sessions: each loop measures its own, and the last loop to finish chooses the {@link
  * HeaviestSessions}.
  *
  * <p>Threads: safe for all; each loop calls {@link #reach} for itself.
@@ -23,17 +23,12 @@ public final class LoadShedding {
   private final AtomicInteger missing;
   private final Queue<Weight> weights = new ConcurrentLinkedQueue<>();
 
-  /**
-   * Makes one that has reached no loop.
-   *
-   * @param loops how many there are
-   */
   public LoadShedding(MemoryPressure memoryPressure, int loops) {
     this.memoryPressure = memoryPressure;
     this.missing = new AtomicInteger(loops);
   }
 
-  /** Takes effect for the sessions of one loop, on it. */
+  /** Applies the memory pressure to one loop's sessions; on that loop. */
   public void reach(Sessions sessions) {
     sessions.loop().setShortage(memoryPressure);
     if (!memoryPressure.closesHeaviest()) {

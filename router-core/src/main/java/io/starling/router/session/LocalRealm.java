@@ -43,13 +43,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A realm on one loop: its broker and its dealer there.
+ * One loop's part of a realm, with that loop's broker and dealer.
  *
  * <p>Threads: belongs to one loop.
  */
 public final class LocalRealm {
 
-  /** Calls of the router itself that wait for their outcome. */
+  /** The maximum number of the router's own calls in flight. */
   private static final int INSIDE_CALLS_MAX = 10_000;
 
   final PayloadValidation validation;
@@ -77,10 +77,10 @@ public final class LocalRealm {
   private int insideCalls;
 
   /**
-   * Makes the part of a realm that lives on a loop; on that loop, once per realm.
+   * Must be called on the loop, once per realm.
    *
-   * @param calls what this loop has open with other nodes
-   * @param addresses what client addresses have taken, in all realms
+   * @param calls this loop's open calls to and from other nodes
+   * @param addresses the quota usage of client addresses, across all realms
    */
   public LocalRealm(
       Realm realm,
@@ -160,17 +160,17 @@ public final class LocalRealm {
   }
 
   /**
-   * Publishes an event that came from another system.
+   * Publishes an event from another system.
    *
-   * @param ingressBatch that it belongs to
-   * @return why it is not published, or null
+   * @param ingressBatch the event's batch
+   * @return the error, or null if the event was published
    */
   @SuppressWarnings("exports") // Only the router's loop calls it.
   public @Nullable Uri publish(IngressEvent event, IngressBatch ingressBatch) {
     return broker.publish(event, ingressBatch);
   }
 
-  /** Returns a stored identity as its session would be now. */
+  /** Returns a stored principal with its user's current roles. */
   Principal current(Principal stored) {
     return sessions.authenticator().current(settings().uri(), stored);
   }
@@ -196,7 +196,7 @@ public final class LocalRealm {
     return all;
   }
 
-  /** Returns the connections of the sessions of some identities in this realm on this loop. */
+  /** Returns the connections of the selected principals in this realm on this loop. */
   public List<Connection> connectionsOf(Predicate<Principal> whose) {
     return sessions().stream()
         .filter(session -> whose.test(session.principal()))
@@ -209,7 +209,6 @@ public final class LocalRealm {
     return sessionCount.get();
   }
 
-  /** Adds a session. */
   void opened(Session session) {
     session.next = firstSession;
     if (firstSession != null) {
@@ -219,7 +218,6 @@ public final class LocalRealm {
     sessionCount.incrementAndGet();
   }
 
-  /** Takes a session out. */
   void closed(Session session) {
     if (session.previous == null) {
       firstSession = session.next;
@@ -234,12 +232,12 @@ public final class LocalRealm {
     sessionCount.decrementAndGet();
   }
 
-  /** Called when a session has other testaments. */
+  /** Called when a session's testaments or principal have changed. */
   void changed(Session session) {
     sessions.changed(session, false);
   }
 
-  /** Called when a session that stays has published some of its testaments. */
+  /** Called when an open session has published some of its testaments. */
   void published(Session session) {
     sessions.changed(session, true);
   }
@@ -250,7 +248,7 @@ public final class LocalRealm {
     return session != null && session.isIn(this) ? session : null;
   }
 
-  /** Returns the procedures of the modules around the core. */
+  /** Returns the procedures that other modules provide. */
   Services services() {
     return services;
   }
@@ -261,7 +259,7 @@ public final class LocalRealm {
         : Objects.requireNonNull(session(peer.id())).origin();
   }
 
-  /** Returns whether somebody, who may be on another loop, may end a session of this one. */
+  /** Returns whether a subject, which may be on another loop, may end a session of this loop. */
   boolean mayEnd(Principal.Rights subject, Session session) {
     return rules.mayEnd(subject, session);
   }
@@ -274,7 +272,7 @@ public final class LocalRealm {
   /**
    * Calls a procedure of this realm as the router itself.
    *
-   * @param then takes the one outcome, on this loop
+   * @param then receives exactly one outcome, on this loop
    */
   public void call(CallRequest request, Consumer<CallOutcome> then) {
     var _ = startCall(request, then);
@@ -332,7 +330,6 @@ public final class LocalRealm {
     return realm.isRegistered(procedure);
   }
 
-  /** Returns the limits. */
   LocalQuota quota() {
     return quota;
   }
@@ -349,7 +346,7 @@ public final class LocalRealm {
     return resumeMemory;
   }
 
-  /** Returns what tells the realm from all others, those of other clusters too. */
+  /** See {@link Realm#id}. */
   long id() {
     return realm.id();
   }
@@ -364,17 +361,17 @@ public final class LocalRealm {
     return realm.clusterName();
   }
 
-  /** Returns the settings that hold on this loop. */
+  /** Returns the settings that this loop has applied. */
   public RealmSettings settings() {
     return rules.settings();
   }
 
-  /** Returns how exactly messages must be what WAMP says. */
+  /** Returns how strictly messages are parsed. */
   Conformance conformance() {
     return settings().routing().conformance();
   }
 
-  /** Takes up the settings that the realm has now. */
+  /** Applies the realm's current settings. */
   public void settingsChanged() {
     rules.setSettings(realm.settings());
     if (quota.setQuotas(realm.settings().quotas())) {
@@ -383,20 +380,20 @@ public final class LocalRealm {
     broker.settingsChanged();
   }
 
-  /** The realm is gone. */
+  /** Called when the realm is closed. */
   public void close() {
     broker.close();
     authorizer.close();
   }
 
-  /** Ends the memberships and registrations that are no longer allowed, soon. */
+  /** Starts to revoke the subscriptions and registrations that are no longer allowed. */
   public void rightsChanged() {
     lookOutside();
     rightsSweep.begin();
     reviews.checkTasks();
   }
 
-  /** Who is asked may be another one now, or nobody. */
+  /** Enables dynamic authorization only while the realm has a dynamic authorizer. */
   private void lookOutside() {
     if (rights.dynamicAuthorizers().isEmpty()) {
       dynamic = null;
@@ -406,35 +403,32 @@ public final class LocalRealm {
     rules.setDynamic(dynamic);
   }
 
-  /** Returns who decides on what rights leave open, or null. */
+  /** Returns null if the realm has no dynamic authorizer. */
   @Nullable DynamicRights dynamic() {
     return dynamic;
   }
 
-  /** Returns a realm on this loop, with null this one; null when there is none of the name. */
+  /** Returns a realm on this loop, or null if it does not exist. A null URI means this realm. */
   @Nullable LocalRealm other(@Nullable Uri uri) {
     return uri == null ? this : sessions.realm(uri);
   }
 
-  /** The retained events. */
   @SuppressWarnings("exports") // Only the core asks.
   public RetainedEvents retained() {
     return realm.retained();
   }
 
-  /** The histories. */
   @SuppressWarnings("exports") // Only the core asks.
   public Histories histories() {
     return realm.histories();
   }
 
-  /** The broker on this loop. */
   @SuppressWarnings("exports") // Only the core asks.
   public Broker broker() {
     return broker;
   }
 
-  /** Answers for this node what another one asks about the realm. */
+  /** Answers another node's query with this node's part of the result. */
   @SuppressWarnings("exports") // Only the core calls it.
   public void answer(Uri procedure, Payload arguments, MetaCall.Answers answers) {
     meta.answerPart(new RouterPeer(loop, NoLink.INSTANCE), procedure, arguments, answers);

@@ -18,9 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transport whose session has its home on another loop. What the client sends goes there by mail,
- * to a connection of that loop; this object is the link of that connection, and what it sends comes
- * back by mail.
+ * Relays a transport to a session on another loop. The client's messages are posted to a second
+ * connection on that home loop. This object is that connection's link, and posts its output back.
  *
  * <pre>
  *   transport's loop                           home loop of the session
@@ -29,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  *     +------------------- mail -------------- this as a Link
  * </pre>
  *
- * <p>A client that sends faster than the home loop works is not read from for a while. What is on
- * its way to the client counts as queued.
+ * <p>Reading pauses while the client sends faster than the home loop works. Messages in transit to
+ * the client count as queued.
  *
  * <p>Threads: each method belongs to one of the two loops and says to which.
  */
@@ -46,25 +45,25 @@ final class LoopRelay extends Phase implements Link {
   private final Loop homeLoop;
   private final @Nullable SerializerFormat format;
 
-  /** Bytes of the client's messages on their way to the home loop. */
+  /** Bytes of client messages in transit to the home loop. */
   private final AtomicLong unhandled = new AtomicLong();
 
-  /** Bytes of messages on their way to the transport's loop. */
+  /** Bytes of messages in transit to the transport's loop. */
   private final AtomicLong unsent = new AtomicLong();
 
-  /** The queue of the transport when the transport's loop last looked. */
+  /** The transport's queued bytes, as last read by its loop. */
   private volatile long queuedAtTransport;
 
-  // Of the transport's loop.
+  // Confined to the transport's loop.
   private boolean pausedForHome;
   private boolean pausedByHome;
   private boolean isOver;
 
-  // Of the home loop.
+  // Confined to the home loop.
   private @Nullable Connection atHome;
   private boolean closed;
 
-  /** Makes a relay to a session of a realm; on the transport's loop. */
+  /** Must be called on the transport's loop. */
   LoopRelay(Connection arrival, Sessions home, LocalRealm realm) {
     super(arrival);
     this.transportLoop = arrival.loop;
@@ -77,7 +76,7 @@ final class LoopRelay extends Phase implements Link {
 
   // ----------------------------------------------------------------- on the transport's loop
 
-  /** Begins with a HELLO. */
+  /** Opens the connection on the home loop, and passes it the HELLO. */
   void begin(Hello hello) {
     toHome(
         () -> {
@@ -242,7 +241,7 @@ final class LoopRelay extends Phase implements Link {
     }
   }
 
-  /** A message on its way to the home loop, which holds a reference to its payload. */
+  /** A message in transit to the home loop. It holds a reference to its payload. */
   private record Inbound(LoopRelay relay, Message message, long bytes) implements Mail {
 
     @Override

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the one next step of an authenticator, from whatever thread, now or later: before its
- * question has returned it is carried out at once, behind that by mail.
+ * The callback for an authenticator's next step; only the first step counts. A synchronous step is
+ * applied when the authenticator returns, and an asynchronous one is posted to the loop.
  *
  * <p>Threads: safe for all; {@link #carryOutIfMade} belongs to the connection's home loop.
  */
@@ -22,11 +22,6 @@ final class NextStep implements Consumer<Step> {
   private @Nullable Step made;
   private boolean late;
 
-  /**
-   * Makes one that waits.
-   *
-   * @param attempt what is decided about
-   */
   NextStep(Loop loop, Connection connection, Joining attempt) {
     this.loop = loop;
     this.connection = connection;
@@ -47,7 +42,7 @@ final class NextStep implements Consumer<Step> {
     Loop.postFromOutside(loop, new Late(connection, attempt, step), 0);
   }
 
-  /** The question has returned: carries out its step if that was made by then. */
+  /** Called after the authenticator has returned. Applies the step if it has arrived. */
   void carryOutIfMade() {
     Step step;
     synchronized (this) {
@@ -59,7 +54,7 @@ final class NextStep implements Consumer<Step> {
     }
   }
 
-  /** A step that came after its question had returned. */
+  /** A step that arrived after the authenticator had returned. */
   private static final class Late implements Mail {
 
     private final Connection connection;

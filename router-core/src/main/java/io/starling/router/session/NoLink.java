@@ -6,7 +6,7 @@ import io.starling.router.port.SharedFrames;
 import io.starling.wamp.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** The link of a peer to whom nothing is sent. */
+/** The link of a peer that receives no messages. */
 enum NoLink implements DirectLink {
   INSTANCE;
 

@@ -70,7 +70,7 @@ final class NodeRelay extends Phase {
 
   // ------------------------------------------------------------------------- from the client
 
-  /** Begins with a HELLO. */
+  /** Opens the relay on the session's node, and forwards the HELLO. */
   void begin(Hello hello, Origin origin) {
     tell(
         RelayStep.OPENED,
@@ -162,7 +162,7 @@ final class NodeRelay extends Phase {
     relays.remove(number);
   }
 
-  /** A client that is hung up on resumes again, and repeats what its session has not received. */
+  /** Hangs up if the queue is full. The client then resumes, and resends what was lost. */
   private void tell(RelayStep step, @Nullable Object... arguments) {
     if (!isOver && !output.send(realmUri(), step, arguments)) {
       close(CloseCause.HANG_UP);
@@ -189,7 +189,7 @@ final class NodeRelay extends Phase {
 
   // ------------------------------------------------------------------------ from the session
 
-  /** The session's node says something. */
+  /** Handles a message from the session's node. */
   void take(RelayStep step, List<@Nullable Object> arguments) {
     switch (step) {
       case MESSAGE -> {
@@ -219,7 +219,7 @@ final class NodeRelay extends Phase {
     return ((Long) Objects.requireNonNull(arguments.get(index))).intValue();
   }
 
-  /** The session's node has closed the connection, or is gone itself: the client tries again. */
+  /** Closes the transport, because the session's node has closed the relay or is unreachable. */
   void close(CloseCause cause) {
     if (!isOver) {
       isOver = true;

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transports of this loop whose sessions live on other nodes, and the other way round.
+ * One loop's relays: local transports of remote sessions, and remote transports of local sessions.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -41,7 +41,7 @@ public final class NodeRelays {
     return LinkOrder.loopOf(number);
   }
 
-  /** Makes the relay of a transport to the node of its session. */
+  /** Creates a relay from a transport to its session's node. */
   NodeRelay to(RemoteNode node, Connection connection, LocalRealm realm) {
     long number = numbers.next(realm.clusterName(), loopIndex());
     NodeRelay relay = new NodeRelay(this, number, connection, realm, node);
@@ -69,8 +69,8 @@ public final class NodeRelays {
   }
 
   /**
-   * Another node says something of a transport. When that cannot be handled, its client is hung up
-   * on and tries again: without what was meant, nobody knows where its session stands.
+   * Handles a relay message from another node. If that fails, the connection is closed, because the
+   * session's state is then unknown. The client reconnects.
    */
   public void take(RemoteNode from, Relayed message) {
     if (message.toClient()) {
@@ -112,12 +112,12 @@ public final class NodeRelays {
     }
   }
 
-  @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
+  @SuppressWarnings("NullAway") // Decoded values can be null, despite their type.
   private List<@Nullable Object> arguments(Relayed message) {
     return sessions.loop().nodeArguments(message.payload());
   }
 
-  /** A node cannot be reached any more. */
+  /** Closes the relays to and from an unreachable node. */
   public void forget(RemoteNode node) {
     List<NodeRelay> cut = new ArrayList<>();
     away.forEach(

@@ -18,27 +18,27 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** There is a session, and a transport that carries it. */
+/** The phase in which a session is open and has a transport. */
 final class Open extends Phase {
 
-  /** Why sessions end that were let in for a time. */
+  /** The GOODBYE reason for an expired credential. */
   private static final Uri CREDENTIAL_EXPIRED = Uri.of("starling.credential.expired");
 
   private static final String EXPIRED = "the credentials of this session have expired";
 
   /**
-   * How long requests are still answered before the router hangs up: several client libraries never
-   * tell who waits for an answer that the connection is gone. Who has said nothing for so long has
-   * hardly anything under way.
+   * How long requests are still answered before the router hangs up, because several client
+   * libraries never fail pending requests on a disconnect. A client that has been silent this long
+   * is unlikely to have a request in transit.
    */
   private static final Duration LATE_REQUESTS = Duration.ofMillis(250);
 
-  /** The same for a client that has been refused a call, and knows that the router stops. */
+  /** The shorter time for a client that knows from a refused call that the router is stopping. */
   private static final Duration LAST_REQUESTS = Duration.ofMillis(20);
 
   private final Session session;
 
-  /** When the last message came. */
+  /** When the last message arrived. */
   private long heardAt;
 
   /** When calls began to be refused because the router stops. */
@@ -124,7 +124,7 @@ final class Open extends Phase {
     }
   }
 
-  /** Called when the request fails, or the connection ends when the message names none. */
+  /** Fails only the malformed request, or closes the connection if that is unknown. */
   @Override
   void violated(ProtocolViolation violation) {
     BadRequest request = violation.request();
@@ -145,7 +145,10 @@ final class Open extends Phase {
 
   // ------------------------------------------------------------------------------- idleness
 
-  /** The timer runs on while messages come, and finds out when it is due: they never touch it. */
+  /**
+   * Schedules the idle timeout or the credential's expiry. Messages never touch the timer: it
+   * checks for activity when it fires.
+   */
   void awaitIdleness() {
     long limit = connection.loop.limits().idleTimeout().toNanos();
     long left = session.leftAt(now());
@@ -189,7 +192,7 @@ final class Open extends Phase {
 
   // -------------------------------------------------------------------------------- leaving
 
-  /** Answers each open call first; the client has some time to say GOODBYE as well. */
+  /** Fails the open calls first. The client has a limited time to reply. */
   @Override
   void sayGoodbye(Uri reason, @Nullable String message) {
     if (session.isStarlingClient()) {
@@ -232,17 +235,14 @@ final class Open extends Phase {
   @Override
   boolean isAtRest() {
     if (session.isInCall()) {
-      heardAt = now(); // Who gets the answer may go on with the next call.
+      heardAt = now(); // The client may follow the result with another call.
       return false;
     }
     return isQuiet()
         || (session.drain().refusesCalls() && now() - endingSince >= LATE_REQUESTS.toNanos());
   }
 
-  /**
-   * Returns whether its client has sent nothing for so long that hardly a request is on its way
-   * here.
-   */
+  /** Returns whether the client has been silent so long that a request in transit is unlikely. */
   private boolean isQuiet() {
     Duration pause = session.drain().hasRefused() ? LAST_REQUESTS : LATE_REQUESTS;
     return now() - heardAt >= pause.toNanos();
@@ -256,7 +256,7 @@ final class Open extends Phase {
     }
   }
 
-  /** The session waits if it can be resumed and there is room. */
+  /** Detaches the session if it is resumable and the limits allow that. */
   @Override
   boolean detach() {
     Resumption resumption = session.resumption();

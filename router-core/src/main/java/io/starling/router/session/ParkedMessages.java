@@ -102,7 +102,7 @@ final class ParkedMessages {
     };
   }
 
-  /** Gives the payloads of messages up that were taken out. */
+  /** Releases the payloads of removed messages. */
   static void release(List<Message> messages) {
     messages.forEach(message -> message.payload().release());
   }

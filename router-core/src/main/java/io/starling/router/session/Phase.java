@@ -11,8 +11,8 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a connection is about, and what its methods do then. By default there is no session, and
- * whatever is wrong ends the connection.
+ * A state of a connection's state machine. By default there is no session, and any error closes the
+ * connection.
  *
  * <p>Threads: belongs to the connection's loop.
  */
@@ -29,7 +29,7 @@ abstract class Phase {
     return null;
   }
 
-  /** Returns whether nothing more of the connection is read, and nothing can go wrong any more. */
+  /** Returns whether further messages and errors are ignored. */
   boolean isClosed() {
     return false;
   }
@@ -87,32 +87,32 @@ abstract class Phase {
   }
 
   /**
-   * Returns whether there is a session that can end now without harm: it has no call in flight, and
-   * its client is quiet, or has had time to see that its procedures are gone and its calls refused.
-   * To be asked again and again while the router stops.
+   * Returns whether there is a session that can end now without harm. It has no call in flight, and
+   * its client is silent, or has had time to notice the withdrawn procedures and refused calls. It
+   * is polled while the router stops.
    */
   boolean isAtRest() {
     return false;
   }
 
   /**
-   * Refuses the calls that the session would begin, since it does not come to rest by itself.
+   * Refuses the new calls of a session that does not become idle by itself.
    *
-   * @param evenInCall also while it has calls in flight, which may take long
+   * @param evenInCall whether to do so even while it has calls in flight, which can take long
    */
   void comeToRest(boolean evenInCall) {}
 
-  /** Does what is due when nothing else has happened for the time that was set. */
+  /** Called when the connection's timer fires. */
   void expired() {}
 
   /** Called when the session's credential has been replaced by one with another lifetime. */
   void expiryChanged() {}
 
-  /** Lets the session wait for its client, whose transport is gone; false when it does not. */
+  /** Keeps the session for resumption after its transport is lost. Returns false if it cannot. */
   boolean detach() {
     return false;
   }
 
-  /** Ends what belongs to this phase; the connection has gone on to another one. */
+  /** Releases this phase's resources, after the connection has left it. */
   void end() {}
 }

@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all loops share of a realm: its settings, its routing tables and what it remembers.
+ * The state of a realm that all loops share: its settings, routing tables and kept events.
  *
  * <p>Threads: safe for all.
  */
@@ -67,15 +67,15 @@ public final class Realm {
   private final AtomicReferenceArray<@Nullable LocalRealm> locals;
 
   /**
-   * Makes an empty realm.
+   * Creates a realm.
    *
    * @param nodes the other nodes
-   * @param storage keeps the events that outlive the node
+   * @param storage stores durable events
    * @param budget is charged with in-memory histories, retained events and deduplication ids
    * @param decidesAccess selects the procedures whose calls no pattern registration gets
-   * @param key makes the ids of subscriptions and registrations; asked for at the first one
+   * @param key supplies the key for subscription and registration ids; called lazily
    * @param loops the number of loops
-   * @param now the present time
+   * @param now the current time
    */
   public Realm(
       RealmSettings settings,
@@ -127,7 +127,7 @@ public final class Realm {
     remoteRoutes.release();
   }
 
-  /** Returns what tells the realm from all others, those of other clusters too. */
+  /** Returns the realm's id, which is unique even across clusters. */
   public long id() {
     return ids.realm();
   }
@@ -152,25 +152,22 @@ public final class Realm {
     return histories.eraseInMemory(which);
   }
 
-  /** Returns the settings. */
   public RealmSettings settings() {
     return settings;
   }
 
-  /** Sets other settings, which each loop has yet to take up; the histories change at once. */
+  /** Replaces the settings. Histories change at once, but each loop applies the rest later. */
   public void setSettings(RealmSettings settings) {
     this.settings = settings;
     topics.setHistories(settings.histories());
   }
 
-  /**
-   * Returns the number of subscriptions, each counted once whatever the number of its subscribers.
-   */
+  /** Returns the number of distinct subscriptions, not of subscribers. */
   public int subscriptions() {
     return topics.size();
   }
 
-  /** Returns the number of registrations, each counted once whatever the number of its callees. */
+  /** Returns the number of distinct registrations, not of callees. */
   public int registrations() {
     return procedures.size();
   }
@@ -180,17 +177,17 @@ public final class Realm {
     return retained.size();
   }
 
-  /** About how many bytes the retained events take. */
+  /** Returns the approximate size of the retained events. */
   public long retainedBytes() {
     return retained.bytes();
   }
 
-  /** Returns the number of events in histories; one in several counts as often. */
+  /** Returns the number of events in histories. An event counts once for each history. */
   public int historyEvents() {
     return histories.events();
   }
 
-  /** About how many bytes the events in histories take. */
+  /** Returns the approximate size of the events in histories. */
   public long historyBytes() {
     return histories.bytes();
   }
@@ -203,12 +200,12 @@ public final class Realm {
     return named;
   }
 
-  /** Returns the number of sessions that wait for their clients. */
+  /** Returns the number of disconnected sessions that can be resumed. */
   public int detachedSessions() {
     return detached.sessions();
   }
 
-  /** About how many bytes are kept for them. */
+  /** Returns the approximate size of the detached sessions' buffered messages. */
   public long detachedBytes() {
     return detached.bytes();
   }
@@ -230,7 +227,6 @@ public final class Realm {
     return detached;
   }
 
-  /** The retained events. */
   @SuppressWarnings("exports") // Only the core asks.
   public RetainedEvents retained() {
     return retained;
@@ -249,8 +245,8 @@ public final class Realm {
   }
 
   /**
-   * Returns a greater number when the procedures, their descriptions or their callers may have
-   * changed.
+   * Returns a version that increases when the procedures, their descriptions or their permitted
+   * callers may have changed.
    */
   public long proceduresVersion() {
     return procedures.version() + reauthorizations.get();
@@ -260,7 +256,7 @@ public final class Realm {
     reauthorizations.incrementAndGet();
   }
 
-  /** Returns whether a call of a procedure finds somebody; from any thread. */
+  /** Returns whether a registration matches a procedure; from any thread. */
   public boolean isRegistered(Uri procedure) {
     return procedures.isRegistered(procedure);
   }
@@ -274,7 +270,7 @@ public final class Realm {
     return procedures;
   }
 
-  /** Takes up that routes of another node have come or gone; from any thread. */
+  /** Applies another node's added and removed routes; from any thread. */
   public void install(RemoteNode owner, List<Route> come, List<Route> gone) {
     topics.install(owner, only(Interest.class, come), only(Interest.class, gone));
     Dealer.install(
@@ -292,14 +288,14 @@ public final class Realm {
     return routes.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
-  /** Takes out the routes of a node that cannot be reached any more; from any thread. */
+  /** Removes the routes of an unreachable node; from any thread. */
   public void forget(RemoteNode owner) {
     topics.forget(owner);
     procedures.forget(owner);
     histories.forget(owner);
   }
 
-  /** Keeps a member that is missing now from bringing removed retained events back. */
+  /** Holds tombstones, so that a missing member cannot restore deleted retained events. */
   public void holdTombstones(RemoteRoutes cluster, long now) {
     retained.holdTombstones(cluster, now);
   }
@@ -310,7 +306,7 @@ public final class Realm {
     locals().forEach(local -> local.broker().reportOutage(sessions));
   }
 
-  /** Adds the part of the realm on a loop, which may have sessions from now on. */
+  /** Adds a loop's part of the realm, before that loop opens a session in it. */
   void add(LocalRealm local) {
     int index = local.loop().index();
     brokers[index] = local.broker();
@@ -318,12 +314,12 @@ public final class Realm {
     locals.set(index, local);
   }
 
-  /** Returns the part of the realm on a loop, or null when there never was a session. */
+  /** Returns a loop's part of the realm, or null if that loop has never used the realm. */
   @Nullable LocalRealm local(int loop) {
     return loop < locals.length() ? locals.get(loop) : null;
   }
 
-  /** Returns the parts of the realm on all loops that ever had a session. */
+  /** Returns the parts of all loops that have used the realm. */
   List<LocalRealm> locals() {
     List<LocalRealm> all = new ArrayList<>(locals.length());
     for (int i = 0; i < locals.length(); i++) {
@@ -340,7 +336,7 @@ public final class Realm {
     return procedures.measured();
   }
 
-  /** Returns the times of calls, for each loop that has had sessions; from any thread. */
+  /** Returns the call latencies of each loop that has had sessions; from any thread. */
   public List<CallTimes> callTimes() {
     List<CallTimes> all = new ArrayList<>();
     for (int loop = 0; loop < locals.length(); loop++) {

@@ -22,7 +22,7 @@ final class RelayBacklog extends Timer {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  /** Stands for the objects of a waiting message. */
+  /** The estimated bytes of a waiting message's objects. */
   private static final long OVERHEAD = 128;
 
   private static final byte[] NO_CONTENT = {};

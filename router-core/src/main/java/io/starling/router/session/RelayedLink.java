@@ -25,11 +25,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transport of another node, to which a client has come back whose session lives here: see {@link
- * NodeRelay}. What is on its way to the client counts as queued. So does its realm's {@link
- * RelayBacklog}, while it has messages there.
+ * The link of a local session that was resumed through another node; see {@link NodeRelay}.
+ * Messages in transit to the client count as queued. So does the realm's {@link RelayBacklog},
+ * while this link has messages in it.
  *
- * <p>Threads: belongs to the loop to which the other node's messages come.
+ * <p>Threads: belongs to the loop that receives the other node's messages.
  */
 final class RelayedLink implements Link {
 
@@ -49,9 +49,9 @@ final class RelayedLink implements Link {
   private boolean closed;
 
   /**
-   * Makes a link with a connection that has to say HELLO.
+   * Creates a link and its connection, which waits for HELLO.
    *
-   * @param opened what the other node has told of the transport
+   * @param opened the transport's properties, as the other node has sent them
    */
   RelayedLink(RemoteNode node, long number, Sessions sessions, List<@Nullable Object> opened) {
     this.output = new RelayOutput(sessions.relays(), node, number, true, () -> {});
@@ -78,7 +78,7 @@ final class RelayedLink implements Link {
     return (Long) Objects.requireNonNull(argument);
   }
 
-  /** The transport's node says something. */
+  /** Handles a message from the transport's node. */
   void take(RelayStep step, List<@Nullable Object> arguments) {
     if (closed && step != RelayStep.LOST) {
       return;
@@ -125,12 +125,12 @@ final class RelayedLink implements Link {
                 Boolean.TRUE.equals(arguments.get(3))));
   }
 
-  /** What the transport's node has said could not be handled. */
+  /** Called when handling a message from the transport's node has failed. */
   void fail() {
     connection.fail();
   }
 
-  /** The transport is gone, or its node. */
+  /** Called when the transport or its node is lost. */
   void lose() {
     closed = true;
     output.discard();
@@ -139,7 +139,9 @@ final class RelayedLink implements Link {
 
   // -------------------------------------------------------------------------- to the client
 
-  /** A client that is hung up on resumes again, and so learns whether it has missed a message. */
+  /**
+   * Hangs up if the queue is full. The client then resumes, and learns whether it missed messages.
+   */
   private void tell(RelayStep step, @Nullable Object... arguments) {
     if (!output.send(realm, step, arguments)) {
       closed = true;

@@ -7,19 +7,18 @@ import io.starling.router.meta.NodeQuestions;
 import io.starling.router.port.RemoteNode;
 
 /**
- * What a loop and other nodes have open with each other: calls both ways, and questions.
+ * A loop's open calls to and from other nodes, and its open queries.
  *
  * <p>Threads: belongs to one loop.
  */
 @SuppressWarnings("exports") // Only the core uses it.
 public record RemoteCalls(CallsToNodes outgoing, CallsFromNodes incoming, NodeQuestions questions) {
 
-  /** Makes one that has nothing open. */
   public RemoteCalls(Loop loop) {
     this(new CallsToNodes(loop), new CallsFromNodes(loop), new NodeQuestions(loop));
   }
 
-  /** Ends what is open with a node that cannot be reached any more. */
+  /** Ends the calls and queries that involve an unreachable node. */
   public void forget(RemoteNode node) {
     outgoing.forget(node);
     incoming.forget(node);

@@ -152,7 +152,7 @@ final class RequestRefusals {
     failInvocation(session, error, Fate.of(error.error()), limitExceeded.text());
   }
 
-  /** Later chunks of a call that has ended are ignored, with or without a limit. */
+  /** Refuses a request over a limit. Later chunks of an ended call are ignored, as always. */
   private static void overLimit(
       Session session, Message message, long request, LimitExceeded limitExceeded) {
     if (message instanceof Call && session.isCalling(request)) {

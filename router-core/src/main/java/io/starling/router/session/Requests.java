@@ -88,7 +88,7 @@ final class Requests {
     return true;
   }
 
-  /** A CALL may repeat the id of an open or lately ended progressive call. */
+  /** A CALL may repeat the id of an open or recently ended progressive call. */
   private static void call(Session session, Call call) {
     boolean continues =
         session.participant().isCalling(call.request())

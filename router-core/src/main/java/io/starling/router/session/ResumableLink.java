@@ -14,13 +14,12 @@ import io.starling.wamp.serializer.UnrepresentableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The link of a session that can be resumed: it stays when the transport behind it goes and another
- * one comes. It keeps what it has sent until the client has acknowledged it, and sends it again
- * over the next transport, behind WELCOME.
+ * The link of a resumable session, which outlives its transports. It buffers sent messages until
+ * the client acknowledges them, and resends them on the next transport, after WELCOME.
  *
- * <p>While there is a transport the oldest messages make room for new ones: the client may have got
- * them. While there is none that would lose them for certain, so the queue is then reported to be
- * over every limit and the session ends.
+ * <p>While connected, a full buffer evicts its oldest messages, which the client may have received.
+ * While detached, eviction would certainly lose them. The link then reports its queue as above
+ * every limit, which ends the session.
  *
  * <p>Threads: belongs to the session's home loop.
  */
@@ -38,10 +37,10 @@ final class ResumableLink implements Link {
   private boolean overflowed;
   private boolean ended;
 
-  /** What the kept messages are charged to the memory budget. */
+  /** The bytes charged to the memory budget for buffered messages. */
   private long bytesCharged;
 
-  /** What the realm counts for this session while there is no transport. */
+  /** The bytes counted towards the realm's limit for detached sessions. */
   private long bytesDetached;
 
   ResumableLink(
@@ -60,7 +59,6 @@ final class ResumableLink implements Link {
 
   // ------------------------------------------------------------------------------ transports
 
-  /** Returns what was sent. */
   SentMessages sent() {
     return sent;
   }
@@ -71,12 +69,12 @@ final class ResumableLink implements Link {
     updateCharge();
   }
 
-  /** Returns whether what was sent over the first transport can be sent over another one. */
+  /** Returns whether another transport can carry the messages encoded for the first one. */
   boolean fits(Link other) {
     return other.format() == format && other.messageSizeMax() >= messageSizeMax;
   }
 
-  /** The transport is gone; false when there is no room to keep what was sent. */
+  /** Drops the transport. Returns false if there is no room for the buffered messages. */
   boolean detach() {
     if (!memory.detached().take(bytesCharged)) {
       return false;
@@ -92,7 +90,7 @@ final class ResumableLink implements Link {
     return true;
   }
 
-  /** Another transport has come, whether the one before is gone or not; WELCOME is sent next. */
+  /** Switches to a new transport, even if the old one is still open. WELCOME must be sent next. */
   void attach(Link other) {
     if (transport == null) {
       memory.detached().giveBack(bytesCharged);
@@ -106,7 +104,7 @@ final class ResumableLink implements Link {
     }
   }
 
-  /** The session has ended. */
+  /** Releases the buffer, because the session has ended. */
   void end() {
     leaveDetached();
     ended = true;
@@ -130,13 +128,13 @@ final class ResumableLink implements Link {
     return message.type().isOfSession() && !ended ? sendKept(message, frames) : pass(message);
   }
 
-  /** Sends what is neither counted nor kept. */
+  /** Sends a message without numbering or buffering it. */
   private SendResult pass(Message message) {
     Link present = transport;
     return present == null ? SendResult.CLOSED : present.send(message, null);
   }
 
-  /** All that the client may have missed follows. */
+  /** Sends WELCOME, and then all buffered messages. */
   private SendResult welcome(Welcome message) {
     SendResult result = pass(message);
     Link present = transport;
@@ -147,7 +145,7 @@ final class ResumableLink implements Link {
     return result;
   }
 
-  /** Keeps a message, and sends it if there is a transport; otherwise it waits for the next one. */
+  /** Buffers a message, and sends it if there is a transport. */
   private SendResult sendKept(Message message, @Nullable SharedFrames frames) {
     EncodedMessage encoded;
     try {

@@ -6,7 +6,7 @@ import io.starling.router.port.MemoryHolder;
 import io.starling.wamp.uri.Uri;
 
 /**
- * What bounds the unacknowledged messages of a realm's resumable sessions on one loop. Connected
+ * The memory for the unacknowledged messages of a realm's resumable sessions on one loop. Connected
  * and detached sessions have separate shares, so clients that never acknowledge cannot take the
  * memory that a detached session needs.
  *

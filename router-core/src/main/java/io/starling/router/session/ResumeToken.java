@@ -7,8 +7,8 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret that lets a client go on with its session: the session id, which leads to the session,
- * and 192 unpredictable bits. Immutable; it has no text but the one that is sent to the client.
+ * The secret with which a client resumes its session: the session id and 192 random bits. It is
+ * immutable, and only {@code text()} reveals it.
  */
 final class ResumeToken {
 
@@ -21,13 +21,13 @@ final class ResumeToken {
     this.bytes = bytes;
   }
 
-  /** Draws the token of a session; on its home loop. */
+  /** Generates a session's token; on its home loop. */
   static ResumeToken draw(Loop loop, long session) {
     return new ResumeToken(
         ByteBuffer.allocate(BYTES).putLong(session).put(loop.drawSecret(SECRET_BYTES)).array());
   }
 
-  /** Returns the token of a text, or null when it cannot be one. */
+  /** Returns null if the string is not a well-formed token. */
   static @Nullable ResumeToken parse(String text) {
     byte[] bytes;
     try {
@@ -39,17 +39,16 @@ final class ResumeToken {
     return bytes.length == BYTES && token.session() > 0 ? token : null;
   }
 
-  /** Returns the id of the session. */
   long session() {
     return ByteBuffer.wrap(bytes).getLong();
   }
 
-  /** Returns what the client is given. */
+  /** Returns the form that is sent to the client. */
   String text() {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
-  /** Compares without telling by the time that it takes where the difference is. */
+  /** Compares in constant time. */
   boolean isSame(ResumeToken other) {
     return MessageDigest.isEqual(bytes, other.bytes);
   }

@@ -13,8 +13,8 @@ import io.starling.wamp.message.WampUris;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that comes back to its session on a new connection ({@code
- * docs/internals/session-resumption.md}). Who has the token needs no other proof.
+ * Resumes a session on a new connection ({@code docs/internals/session-resumption.md}). The token
+ * is the only credential.
  *
  * <p>Threads: belongs to the new connection's loop.
  */
@@ -32,7 +32,7 @@ final class Resuming {
     this.link = connection.link;
   }
 
-  /** Finds the session, here, on another loop or node, and goes on with it, or refuses. */
+  /** Finds the session on any loop or node, and resumes it or refuses the client. */
   void begin(Hello hello, LocalRealm realm, ResumeRequest request, String text) {
     ResumeToken token = ResumeToken.parse(text);
     if (token == null || link.format() == null) {
@@ -84,7 +84,7 @@ final class Resuming {
         && !(subject.equals(now.certificate()) && before.listener().equals(now.listener()));
   }
 
-  /** The session lives on another node; one that was relayed from there does not go on. */
+  /** Relays the connection to the session's node. A connection is never relayed twice. */
   private void goThere(Hello hello, LocalRealm realm, int tag) {
     RemoteNode there =
         loop.nodes().nodes().stream()

@@ -6,8 +6,8 @@ import io.starling.wamp.resumption.ReceivedMessages;
 import java.util.Map;
 
 /**
- * What lets a session outlive its transport: the secret that its client has, what was sent to it
- * and not acknowledged, and how much came from it ({@code docs/internals/session-resumption.md}).
+ * The state of a resumable session: its token, its unacknowledged messages, and the count of
+ * received messages ({@code docs/internals/session-resumption.md}).
  *
  * <p>Threads: belongs to the session's home loop.
  */
@@ -22,7 +22,6 @@ final class Resumption {
     this.link = link;
   }
 
-  /** Returns the link of the session. */
   ResumableLink link() {
     return link;
   }
@@ -31,7 +30,6 @@ final class Resumption {
     return token.isSame(other);
   }
 
-  /** Returns what came from the client. */
   ReceivedMessages received() {
     return received;
   }
@@ -51,15 +49,15 @@ final class Resumption {
   }
 
   /**
-   * Returns whether it cannot be that the client has got so much: more than was sent, or less than
-   * it said before, in which case it has sent this request before others that came sooner.
+   * Returns whether the client reports more messages than were sent, or fewer than it has
+   * acknowledged. The latter means that newer messages have overtaken this request.
    */
   boolean isImpossible(ResumeRequest request) {
     return request.received() > link.sent().last()
         || request.received() < link.sent().acknowledged();
   }
 
-  /** Returns whether something that a client has not got is not kept any more. */
+  /** Returns whether a message that the client has not received was evicted. */
   boolean isLost(ResumeRequest request) {
     return request.received() < link.sent().forgotten();
   }

@@ -29,11 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A call by the router itself: to the dealer a caller with this one call, whose connection leads
- * here. A callee that wants to know who calls is told {@value RouterPeer#NAME} and the id of a
- * session that nobody can ask about.
+ * A call by the router itself. The dealer sees a caller with a single call, whose link is this
+ * object. The disclosed caller is {@value RouterPeer#NAME}, with a session id that the meta API
+ * does not know.
  *
- * <p>The time limit is kept here and not left to callees that ask for that.
+ * <p>This class enforces the timeout, even if the callee has asked to handle timeouts.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -137,7 +137,7 @@ final class RouterCall extends Timer implements DirectLink {
     return SendResult.SENT;
   }
 
-  @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
+  @SuppressWarnings("NullAway") // Decoded values can be null, despite their type.
   private CallOutcome read(@Nullable Uri error, boolean isUndelivered, Payload payload) {
     try {
       ValueBound bound = new ValueBound();

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The router itself as a peer, with the id of a session that nobody can ask about.
+ * The router itself as a peer. The meta API does not know its session id.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -23,17 +23,12 @@ public final class RouterPeer extends Peer {
 
   static final String NAME = "starling";
 
-  /** What a service is told of the router's own calls, which have no connection. */
+  /** The origin that services see for the router's own calls, which have no connection. */
   static final Origin ORIGIN = new Origin(NAME, "internal", null, Set.of(), true, null, Map.of());
 
   private static final Principal ITSELF =
       new Principal(NAME, NAME, NAME, NAME, Map.of(), Principal.Rights.ROUTER);
 
-  /**
-   * Makes a peer.
-   *
-   * @param link takes what the peer is sent
-   */
   RouterPeer(Loop loop, Link link) {
     this(loop, link, null);
   }
@@ -61,12 +56,12 @@ public final class RouterPeer extends Peer {
     return new Principal(NAME, NAME, NAME, NAME, extra, Principal.Rights.ROUTER);
   }
 
-  /** Makes a peer that is sent nothing. */
+  /** Creates a peer that receives no messages. */
   RouterPeer(Loop loop) {
     this(loop.drawSessionId(), loop, ITSELF);
   }
 
-  /** Makes a peer that speaks for a session whose node has died, and is sent nothing. */
+  /** Creates a stand-in for a session whose node has died. It receives no messages. */
   public RouterPeer(long session, LocalRealm realm, Principal stored) {
     this(session, realm.loop(), realm.current(stored));
   }
@@ -76,7 +71,7 @@ public final class RouterPeer extends Peer {
     markClosed();
   }
 
-  /** Takes up the roles that its user has now. */
+  /** Reloads the user's current roles. */
   void refresh(LocalRealm realm) {
     setPrincipal(realm.current(principal()));
   }

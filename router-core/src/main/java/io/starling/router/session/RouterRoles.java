@@ -6,10 +6,10 @@ import io.starling.wamp.message.PeerRoles;
 import io.starling.wamp.message.Role;
 import java.util.Map;
 
-/** What this router announces in WELCOME: exactly what works ({@code docs/protocol.md}). */
+/** The roles and features in WELCOME: exactly those that work ({@code docs/protocol.md}). */
 public final class RouterRoles {
 
-  /** All roles and features, those included that only realms with a history have. */
+  /** All roles and features, including those that need a realm with a history. */
   public static final PeerRoles ROLES =
       ofEveryRealm().add(Role.BROKER, Feature.EVENT_HISTORY).build();
 
@@ -56,7 +56,6 @@ public final class RouterRoles {
             Feature.PAYLOAD_TRANSPARENCY);
   }
 
-  /** Returns what is announced in a realm. */
   static Map<String, Object> announcedIn(RealmSettings realm) {
     return realm.histories().isEmpty() ? ANNOUNCED_WITHOUT_HISTORY : ANNOUNCED;
   }

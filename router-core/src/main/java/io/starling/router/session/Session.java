@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Session extends Peer {
 
-  /** About what a session without anything takes, in bytes. */
+  /** The approximate size of an empty session, in bytes. */
   private static final long WEIGHT_OF_ANY = 2 << 10;
 
   private static final long WEIGHT_MAX = 1L << 40;
@@ -90,10 +90,10 @@ public final class Session extends Peer {
   /** The routing memory that {@link SessionHandle#reserve} has taken. */
   long adapterBytes;
 
-  /** Set while a request waits for somebody outside to decide. */
+  /** Set while a request waits for an authorizer or a validation. */
   private @Nullable Waiting waiting;
 
-  /** On the payload of the current message; see {@link PayloadValidation}. */
+  /** The verdict on the current message's payload; see {@link PayloadValidation}. */
   @Nullable Verdict verdict;
 
   private @Nullable SessionDrain drain;
@@ -146,8 +146,8 @@ public final class Session extends Peer {
   }
 
   /**
-   * Returns what renews the session's credential, or null if it cannot be renewed. That includes
-   * the sessions of HTTP endpoints, which stay bound to the credential that their requests present.
+   * Returns null if the session's credential cannot be renewed. That includes the sessions of HTTP
+   * endpoints, which stay bound to the credential that their requests present.
    */
   @Nullable Renewal renewal() {
     return renewal;
@@ -184,7 +184,7 @@ public final class Session extends Peer {
   }
 
   /**
-   * Returns how many nanoseconds are left until the session has to end; the most when it has not.
+   * Returns the nanoseconds until the session expires, or {@code Long.MAX_VALUE} if it does not.
    */
   long leftAt(long now) {
     return ends ? endAt - now : Long.MAX_VALUE;
@@ -203,7 +203,6 @@ public final class Session extends Peer {
     return origin().address();
   }
 
-  /** Returns where the client's connection comes from. */
   Origin origin() {
     return connection.origin();
   }
@@ -249,14 +248,14 @@ public final class Session extends Peer {
     return dynamic == null ? handleNow(message) : dynamic.handle(this, message);
   }
 
-  /** Counts a CALL that was cancelled before it was handled. */
+  /** Consumes the request id of a CALL that was canceled before it was handled. */
   void skip(@Nullable Message message) {
     if (message instanceof Call call && !participant.isCalling(call.request())) {
       boolean _ = Requests.accepts(this, call.request(), Role.CALLER);
     }
   }
 
-  /** Lets all messages wait, or with null none; on the home loop. */
+  /** Makes later messages wait; null ends the wait. On the home loop. */
   void waitFor(@Nullable Waiting next) {
     waiting = next;
   }
@@ -265,12 +264,12 @@ public final class Session extends Peer {
     return waiting;
   }
 
-  @SuppressWarnings("ReferenceEquality") // Each request that waits is one of its own.
+  @SuppressWarnings("ReferenceEquality") // Waits are compared by identity.
   boolean isWaitingFor(Waiting one) {
     return waiting == one;
   }
 
-  /** Handles a message that need not wait, as {@link #handle}. */
+  /** Like {@link #handle}, for a message that need not wait. */
   boolean handleNow(Message message) {
     return Requests.handle(this, message);
   }
@@ -280,7 +279,7 @@ public final class Session extends Peer {
     traffic().addMessage(one, message.payload().size(), loop().now());
   }
 
-  /** Returns what counts its messages; most sessions only listen, and have none. */
+  /** Creates the traffic counters lazily, because most sessions only listen. */
   private Traffic traffic() {
     Traffic present = traffic;
     if (present == null) {
@@ -302,7 +301,7 @@ public final class Session extends Peer {
 
   // ------------------------------------------------------------------------ broken messages
 
-  /** Refuses a message that cannot be read to its end. */
+  /** Refuses a malformed message. */
   void unreadable(BadRequest request, String text) {
     if (allowance.isNoFlood() && (hasNoIdOfItsOwn(request) || isNext(request.request()))) {
       RequestRefusals.malformed(this, request, text);
@@ -333,15 +332,15 @@ public final class Session extends Peer {
     return allowance;
   }
 
-  /** Begins to count what the session takes; returns the limit for which it is refused, or null. */
+  /** Charges the new session. Returns the exceeded limit, or null if it is admitted. */
   @Nullable LimitExceeded enterRealm() {
     return allowance.enterRealm();
   }
 
   /**
-   * Other limits hold.
+   * Applies changed limits.
    *
-   * @return 1, the number of sessions that were looked at
+   * @return 1, the work done, for pacing
    */
   int quotasChanged() {
     allowance.limitsChanged(
@@ -375,8 +374,8 @@ public final class Session extends Peer {
   }
 
   /**
-   * Returns whether a request has the next id, where the realm is strict: all requests of a session
-   * share one counter (WAMP, "IDs").
+   * Records a request id. A strict realm aborts the session and returns false if it is not the next
+   * one. All requests of a session share one counter (WAMP, "IDs").
    */
   boolean isNext(long request) {
     if (realm.settings().strictRequestIds() && request != Ids.next(lastRequest)) {
@@ -387,7 +386,7 @@ public final class Session extends Peer {
     return true;
   }
 
-  /** What the dealer keeps of it. */
+  /** Returns the dealer's record of this session. */
   @SuppressWarnings("exports") // Only the core asks.
   public Participant participant() {
     return participant;
@@ -398,7 +397,7 @@ public final class Session extends Peer {
     return participant.isCalling(request);
   }
 
-  /** Returns what takes the session out of service, which is created at the first use. */
+  /** Returns the drain state, which is created at the first use. */
   SessionDrain drain() {
     if (drain == null) {
       drain = new SessionDrain(this);
@@ -419,7 +418,7 @@ public final class Session extends Peer {
     return waiting != null || participant.isInCall();
   }
 
-  /** Returns what is published when this session ends. */
+  /** Returns the testaments, which are created at the first use. */
   Testaments testaments() {
     Testaments present = testaments;
     if (present == null) {
@@ -444,12 +443,11 @@ public final class Session extends Peer {
     return subscriber;
   }
 
-  /** Adds to the details, or takes out what is null; false when that would be too much. */
+  /** Sets details, and removes those with null values. Returns false if a limit is exceeded. */
   boolean modifyDetails(Map<String, @Nullable Object> changes) {
     return details.modify(changes, allowance.account());
   }
 
-  /** Ends the session with GOODBYE because somebody wants it. */
   @Override
   public void kill(Uri reason, @Nullable String message) {
     connection.sayGoodbye(reason, message);
@@ -457,7 +455,7 @@ public final class Session extends Peer {
 
   // ----------------------------------------------------------------------------- resumption
 
-  /** About how many bytes the session takes. */
+  /** Returns the session's approximate memory, in bytes. */
   long weight() {
     Resumption present = resumption;
     long kept = present == null ? 0 : present.link().sent().bytes();
@@ -466,7 +464,7 @@ public final class Session extends Peer {
         + Math.min(Math.max(link().queuedBytes(), kept), WEIGHT_MAX);
   }
 
-  /** Returns what lets the session outlive its transport, or null. */
+  /** Returns null if the session is not resumable. */
   @Nullable Resumption resumption() {
     return resumption;
   }
@@ -476,10 +474,10 @@ public final class Session extends Peer {
     return connection;
   }
 
-  /** The client has come back. */
+  /** Moves the resumed session to a new connection. */
   void moveTo(Connection other) {
     connection = other;
-    traffic = null; // It names the address that the client had.
+    traffic = null; // It contains the client's old address.
     realm.dealer().setDetached(participant, false);
     if (drain != null) {
       drain.resumed();
@@ -499,19 +497,17 @@ public final class Session extends Peer {
     return testaments != null;
   }
 
-  /** Hands over what is published when this session ends. */
   public void forEachTestament(Consumer<Publish> consumer) {
     if (testaments != null) {
       testaments.forEach(consumer);
     }
   }
 
-  /** Other testaments are there now. */
   void testamentsChanged() {
     realm.changed(this);
   }
 
-  /** Others were told that the session has ended, with its testaments, though it has not. */
+  /** Announces an open session again, after its end and its testaments were wrongly published. */
   public void revived() {
     discardTestaments();
     testamentsChanged();
@@ -525,7 +521,7 @@ public final class Session extends Peer {
     }
   }
 
-  /** Tells that the session is open. */
+  /** Publishes {@code wamp.session.on_join}. */
   void joined() {
     Broker events = realm.broker();
     if (events.isHeard(ON_JOIN)) {
@@ -533,7 +529,7 @@ public final class Session extends Peer {
     }
   }
 
-  /** Tells that a session has ended. */
+  /** Publishes {@code wamp.session.on_leave}, unless the session is silenced. */
   @SuppressWarnings("exports") // Only the core calls it.
   public static void tellEnd(Broker events, Peer left) {
     if (!left.isSilenced() && events.isHeard(ON_LEAVE)) {
@@ -542,7 +538,7 @@ public final class Session extends Peer {
     }
   }
 
-  /** Gives each open call its final answer, an error, since the session is about to end. */
+  /** Fails the open calls, because the session is about to end. */
   void answerCalls() {
     if (waiting != null) {
       waiting.answerCalls();
@@ -550,7 +546,7 @@ public final class Session extends Peer {
     realm.dealer().answerCalls(participant);
   }
 
-  /** Ends everything that the session had; it gets nothing more. */
+  /** Closes the session, publishes its testaments, and releases its resources. */
   void end() {
     markClosed();
     if (access != null) {
@@ -599,9 +595,9 @@ public final class Session extends Peer {
   }
 
   /**
-   * Ends the memberships and registrations that are no longer allowed.
+   * Revokes the subscriptions and registrations that are no longer allowed.
    *
-   * @return how many were looked at
+   * @return the number checked
    */
   int revoke(Predicate<AccessRequest> isRevoked) {
     realm
@@ -644,7 +640,6 @@ public final class Session extends Peer {
     return realm == other;
   }
 
-  /** Returns the realm. */
   public LocalRealm realm() {
     return realm;
   }

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session's dealings with its dynamic authorizer. It is created at the first use.
+ * A session's dynamic authorization state. It is created at the first use.
  *
  * <p>Threads: belongs to the session's home loop.
  */

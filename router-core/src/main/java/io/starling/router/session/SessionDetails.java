@@ -11,19 +11,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What others are told about a session, with what {@code wamp.session.modify_details} has added.
+ * A session's details in the meta API, including those from {@code wamp.session.modify_details}.
  *
  * <p>Threads: belongs to the session's home loop.
  */
 final class SessionDetails {
 
-  /** The most keys that may have been added. */
+  /** The maximum number of added keys. */
   static final int ADDED_MAX = 64;
 
-  /** About the most bytes of them and their values. */
+  /** The approximate size limit of all added keys and values. */
   static final int ADDED_BYTES_MAX = 64 << 10;
 
-  /** The key of the progress of a drain. Other sessions do not have it. */
+  /** The key for a drain's progress. Only draining sessions have it. */
   static final String DRAIN = "x_drain";
 
   private static final int PREPAID_BYTES = 1 << 10;
@@ -62,9 +62,9 @@ final class SessionDetails {
   }
 
   /**
-   * Adds to the details, or takes out what is null.
+   * Sets details, and removes those with null values.
    *
-   * @return whether that is within the bounds and the account has room; if not, nothing has changed
+   * @return false if a limit is exceeded or the account has no room; nothing has changed then
    */
   boolean modify(Map<String, @Nullable Object> changes, Account account) {
     Map<String, Object> next = new LinkedHashMap<>(added());

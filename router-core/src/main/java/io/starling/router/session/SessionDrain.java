@@ -167,8 +167,8 @@ final class SessionDrain extends Timer {
   // ------------------------------------------------------------------------------- refusals
 
   /**
-   * Brings the session to rest, because the router stops: callees elsewhere get the calls of its
-   * procedures, and the client has to make its next calls elsewhere.
+   * Forces the session to become idle, because the router stops. Calls of its procedures go to
+   * other callees, and its own new calls are refused.
    */
   void comeToRest() {
     refusesCalls = true;
@@ -176,12 +176,12 @@ final class SessionDrain extends Timer {
     session.realm().dealer().withdraw(session.participant());
   }
 
-  /** Returns whether the session begins no more calls. */
+  /** Returns whether the session's new calls are refused. */
   boolean refusesCalls() {
     return refusesCalls;
   }
 
-  /** Returns whether the client has been told that the router stops. */
+  /** Returns whether a refusal has shown the client that the router is stopping. */
   boolean hasRefused() {
     return hasRefused;
   }

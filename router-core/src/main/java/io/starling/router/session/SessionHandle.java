@@ -61,7 +61,6 @@ public final class SessionHandle {
     return session == null ? null : new SessionHandle(session, batches);
   }
 
-  /** Returns the session id. */
   public long id() {
     return session.id();
   }
@@ -71,7 +70,6 @@ public final class SessionHandle {
     return session.realm().incarnation();
   }
 
-  /** Returns who the client is. */
   public Principal principal() {
     return session.principal();
   }
@@ -101,7 +99,7 @@ public final class SessionHandle {
     return session.allowance().takeRequest(now);
   }
 
-  /** Returns what the grants say about an action on a client's URI. */
+  /** Returns the grants' decision on an action. An invalid or reserved URI is denied. */
   public Access decide(Action action, Uri uri) {
     return rules().isOpenToClients(uri, MatchPolicy.EXACT)
         ? rules().decide(session, action, uri)
@@ -233,7 +231,7 @@ public final class SessionHandle {
     return isTaken;
   }
 
-  /** Returns reserved memory. The end of the session returns all of it. */
+  /** Releases reserved memory. The end of the session releases all of it. */
   public void release(long bytes) {
     assert loop().checkThread();
     long returned = Math.min(bytes, session.adapterBytes);

@@ -61,7 +61,7 @@ final class SessionInspection {
   }
 
   /**
-   * Answers with the name of the other node that a session id belongs to; otherwise with nothing.
+   * Answers with the name of the linked node that a session id belongs to, or with an empty result.
    */
   private static void findNode(MetaCall call) {
     int tag = SessionIds.tagOf(call.id(0));

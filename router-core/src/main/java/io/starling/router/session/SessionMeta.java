@@ -45,7 +45,7 @@ final class SessionMeta {
   private static final Map<String, ArgumentLimit> FAREWELL_LIMITS =
       Map.of("message", ArgumentLimit.ofCharacters(1024));
 
-  /** What the router knows by itself and nobody may change. */
+  /** The details that the router sets, and that clients cannot change. */
   private static final Set<String> FIXED_DETAILS =
       Set.of(
           "session",
@@ -108,7 +108,7 @@ final class SessionMeta {
     return signature.onlyKeywords("reason", "message").limiting(FAREWELL_LIMITS);
   }
 
-  // ------------------------------------------------------------------------------- telling
+  // ------------------------------------------------------------------------------- queries
 
   private static Predicate<Session> filter(MetaCall call) {
     if (!call.has(0)) {
@@ -180,7 +180,7 @@ final class SessionMeta {
 
   // ------------------------------------------------------------------------------- killing
 
-  /** The reason and the message that a call wants sessions to be told. */
+  /** The GOODBYE reason and message for killed sessions. */
   private record Farewell(Uri reason, @Nullable String message) {
 
     static Farewell of(MetaCall call, Rules rules) {
@@ -247,7 +247,7 @@ final class SessionMeta {
         parts -> then.accept(parts.stream().flatMap(List::stream).toList()));
   }
 
-  /** Nobody is told of the ends of all sessions (WAMP, "Session Meta Procedures"). */
+  /** Publishes no {@code on_leave} events (WAMP, "Session Meta Procedures"). */
   private void killAll(MetaCall call) {
     kill(call, session -> true, Session::silence, killed -> call.result(killed.size()));
   }
@@ -267,7 +267,7 @@ final class SessionMeta {
     LoopPoll.ask(call, questions, then);
   }
 
-  /** Asks the home loop of the session that the first argument names; its id tells which it is. */
+  /** Asks the home loop of the session whose id is the first argument. The id encodes the loop. */
   private <P> void askHome(MetaCall call, Function<Session, P> answer, Consumer<Optional<P>> then) {
     long id = call.id(0);
     LocalRealm home = id <= 0 ? null : realm.local(SessionIds.loopOf(id));

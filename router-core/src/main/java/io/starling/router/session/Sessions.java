@@ -44,10 +44,10 @@ public final class Sessions {
   private Observer observer = (_, _) -> {};
 
   /**
-   * Makes an empty collection.
+   * Creates a loop's session table.
    *
-   * @param realms finds the part of a realm on this loop, null when there is no such realm
-   * @param others finds the collection of another loop, by its number; null when there is no loop
+   * @param realms returns this loop's part of a realm, or null if the realm does not exist
+   * @param others returns another loop's sessions by its index, or null if there is no such loop
    */
   public Sessions(
       Loop loop,
@@ -61,7 +61,7 @@ public final class Sessions {
     this.others = others;
   }
 
-  /** Adds a connection that has to say HELLO. */
+  /** Adds a connection, and starts its HELLO timeout. */
   public Connection connect(Link link, Origin origin) {
     Connection connection = new Connection(loop, this, link, origin);
     connection.next = first;
@@ -73,7 +73,7 @@ public final class Sessions {
     return connection;
   }
 
-  /** Removes a connection whose transport is gone, unless its session waits for the client. */
+  /** Removes a connection whose transport is lost, unless its session can be resumed. */
   public void disconnect(Connection connection) {
     connection.disconnected();
     if (!connection.isDetached()) {
@@ -107,7 +107,7 @@ public final class Sessions {
     return open.size();
   }
 
-  /** Says what to do once when no session is open any more; at once when none is. */
+  /** Runs an action once, as soon as no session is open. */
   public void whenEmpty(Runnable action) {
     if (open.size() == 0) {
       action.run();
@@ -116,10 +116,7 @@ public final class Sessions {
     }
   }
 
-  /**
-   * Returns the number of connections, with or without a session, and sessions without a
-   * connection.
-   */
+  /** Returns the number of connections, including those of detached sessions. */
   public int connections() {
     return connections;
   }
@@ -219,10 +216,10 @@ public final class Sessions {
   }
 
   /**
-   * Ends sessions that are at rest, because the router stops.
+   * Closes idle sessions, because the router stops.
    *
-   * @param most at most so many of them
-   * @return how many sessions are open then
+   * @param most the maximum number to close
+   * @return the number of open sessions left in the drain's scope
    */
   public int partFromIdle(int most, DisconnectMode disconnectMode) {
     List<Connection> resting = new ArrayList<>();
@@ -238,9 +235,9 @@ public final class Sessions {
   }
 
   /**
-   * Brings those to rest that are not, because the router stops: no new calls begin.
+   * Refuses the new calls of busy sessions, because the router stops.
    *
-   * @param evenInCall also those that have calls in flight now
+   * @param evenInCall whether to include sessions with calls in flight
    */
   public void comeToRest(boolean evenInCall) {
     forEachDrained(connection -> connection.phase().comeToRest(evenInCall));
@@ -265,12 +262,12 @@ public final class Sessions {
     return open.get(id);
   }
 
-  /** Returns the transports whose sessions live on other nodes. */
+  /** Returns this loop's relays to and from other nodes. */
   public NodeRelays relays() {
     return relays;
   }
 
-  /** Learns which sessions begin, end or have other testaments. */
+  /** Notified when a session opens or ends, or its testaments change. */
   @FunctionalInterface
   public interface Observer {
 
@@ -287,7 +284,7 @@ public final class Sessions {
     observer.changed(session, publishesTestaments);
   }
 
-  /** Hands over the ids of all open sessions. */
+  /** Visits the ids of all open sessions. */
   public void forEachId(LongConsumer consumer) {
     open.forEach((id, session) -> consumer.accept(id));
   }
@@ -296,12 +293,12 @@ public final class Sessions {
     return loop;
   }
 
-  /** Returns the collection that a session id leads to, or null; only its own loop may touch it. */
+  /** Returns the sessions of a session id's home loop, or null. Only that loop may use them. */
   @Nullable Sessions homeOf(long session) {
     return others.apply(SessionIds.loopOf(session));
   }
 
-  /** Returns the collections of all loops; each belongs to its own. */
+  /** Returns the sessions of all loops. Each element is confined to its loop. */
   List<Sessions> ofAllLoops() {
     List<Sessions> all = new ArrayList<>();
     for (Sessions each = others.apply(0); each != null; each = others.apply(all.size())) {
@@ -348,7 +345,7 @@ public final class Sessions {
     changed(session, false);
   }
 
-  /** Takes a session out and ends it. */
+  /** Removes a session and ends it. */
   void end(Session session) {
     open.remove(session.id());
     session.realm().closed(session);

@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.function.ToIntFunction;
 
 /**
- * Does something with all sessions of a realm on one loop, some at a time, so that nothing waits
- * long behind it. A sweep that is begun while another is under way follows it.
+ * Visits a realm's sessions on one loop in batches, so that other work is not delayed for long. If
+ * it is started while it is running, it runs again afterwards.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -21,9 +21,9 @@ final class Sweep {
   private boolean again;
 
   /**
-   * Makes a sweep that has not begun.
+   * Creates a sweep.
    *
-   * @param work returns how many things it has looked at
+   * @param work returns the number of items that it has checked
    */
   Sweep(LocalRealm realm, ToIntFunction<Session> work) {
     this(realm, work, () -> {});

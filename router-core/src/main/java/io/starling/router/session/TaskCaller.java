@@ -34,7 +34,6 @@ public final class TaskCaller implements DirectLink, Mail {
   private @Nullable TaskPermission permission;
   private boolean isCanceled;
 
-  /** Creates a caller that has not called yet. */
   public TaskCaller(TaskCall call, Function<Uri, @Nullable LocalRealm> realms) {
     this.realms = realms;
     this.call = call;

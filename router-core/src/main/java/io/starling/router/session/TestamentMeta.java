@@ -137,7 +137,9 @@ final class TestamentMeta {
 
   // ------------------------------------------------------------------------------- options
 
-  /** The publisher never gets it and nobody waits for an answer, whatever the options say. */
+  /**
+   * Ignores {@code exclude_me} and {@code acknowledge}: the publisher never gets a message back.
+   */
   private static PublishOptions options(@Nullable Object value) {
     if (value == null) {
       return PublishOptions.DEFAULT;

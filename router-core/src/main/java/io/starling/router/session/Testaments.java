@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a session wants published when it ends, or loses its transport (WAMP, "Testament Meta
+ * The events to publish when a session ends or loses its transport (WAMP, "Testament Meta
  * Procedures").
  *
  * <p>Threads: belongs to the session's home loop.
@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 final class Testaments {
 
   /**
-   * When a testament is due: when the session loses its transport and is kept, or when it ends; all
-   * that are left then are due at the end.
+   * When a testament is published: when the session is detached, or when it ends. The end publishes
+   * the remaining testaments of both scopes.
    */
   enum Scope {
     DETACHED,
     DESTROYED;
 
-    /** Returns the scope of a name, or null; no name is {@code destroyed}. */
+    /** Returns the named scope, or null if it is unknown. A null name means {@code destroyed}. */
     static @Nullable Scope of(@Nullable String name) {
       return switch (name) {
         case null -> DESTROYED;
@@ -68,7 +68,7 @@ final class Testaments {
     return true;
   }
 
-  /** Forgets those of a scope; returns how many there were. */
+  /** Discards the testaments of a scope, and returns their number. */
   int flush(Scope scope) {
     List<Publish> flushed = byScope.remove(scope);
     if (flushed == null) {
@@ -104,14 +104,14 @@ final class Testaments {
         .anyMatch(it -> TestamentConsent.of(it).refusal() == null);
   }
 
-  /** Discards all testaments, and returns their memory. */
+  /** Discards all testaments, and releases their memory. */
   void clear() {
     for (Scope scope : Scope.values()) {
       flush(scope);
     }
   }
 
-  /** Hands over those of a scope in the order of adding, and forgets them. */
+  /** Removes the testaments of a scope, and visits them in insertion order. */
   void take(Scope scope, Consumer<Publish> executor) {
     List<Publish> due = byScope.get(scope);
     if (due != null) {
@@ -120,7 +120,7 @@ final class Testaments {
     }
   }
 
-  /** Hands over all, first those of {@code detached}, each scope in the order of adding. */
+  /** Visits all testaments: {@code detached} first, and each scope in insertion order. */
   void forEach(Consumer<Publish> executor) {
     byScope.values().forEach(scope -> scope.forEach(executor));
   }

@@ -13,10 +13,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a durable topic for a part of the node: to the broker a subscriber whose session nobody can
- * ask about. The realm and its history may come later, and go and come again.
+ * Reads a durable topic for the node's own code. The broker sees a subscriber whose session the
+ * meta API does not know. The realm and its history can be created later, or deleted and recreated.
  *
- * <p>Threads: belongs to one loop, but for {@link #close}.
+ * <p>Threads: belongs to one loop, except for {@link #close}.
  */
 public final class TopicReading extends Timer implements Following {
 
@@ -33,9 +33,9 @@ public final class TopicReading extends Timer implements Following {
   private boolean isClosed;
 
   /**
-   * Makes a reading that has not begun.
+   * Creates a reader.
    *
-   * @param realms finds the part of a realm on the loop, null when there is no such realm
+   * @param realms returns the loop's part of a realm, or null if the realm does not exist
    */
   @SuppressWarnings("exports") // Only the router's loop calls it.
   public TopicReading(

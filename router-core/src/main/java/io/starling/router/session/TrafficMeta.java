@@ -23,15 +23,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells administrators who has had the most traffic in the last minute, on all nodes, in all realms
- * or one.
+ * Ranks the traffic of the last minute for administrators, across all nodes, in one realm or all.
  *
  * <p>Threads: belongs to one loop.
  */
-@SuppressWarnings("EnumOrdinal") // Sums are in the order of their measures.
+@SuppressWarnings("EnumOrdinal") // Sums are indexed by their measure's ordinal.
 final class TrafficMeta {
 
-  /** So many by each measure are told to others, who add them up and have fewer in the end. */
+  /** Each loop and node reports this many rows per measure, which are merged and cut again. */
   private static final int TOLD = 50;
 
   private static final int USUAL = 10;
@@ -158,14 +157,14 @@ final class TrafficMeta {
     }
   }
 
-  /** The calls of a callee are those of its callers. */
+  /** Keeps only the time, because a callee's calls are counted for their callers. */
   private static long[] onlyTime(long[] ofCallee) {
     long[] sums = new long[ofCallee.length];
     sums[Measure.TIME.ordinal()] = ofCallee[Measure.TIME.ordinal()];
     return sums;
   }
 
-  /** What one session has sent, and the time of what it has answered. */
+  /** One session's sent traffic, and the time that it took to answer calls. */
   @SuppressWarnings("ArrayRecordComponent") // Clients are never compared.
   private record Client(Subject subject, long[] sums) {
 
@@ -174,9 +173,9 @@ final class TrafficMeta {
     }
 
     /**
-     * Adds it to others.
+     * Adds this client to a ranking.
      *
-     * @param session null when it has ended
+     * @param session null if it has ended
      */
     void addTo(Busiest busiest, @Nullable Session session) {
       sums[Measure.QUEUE.ordinal()] = session == null ? 0 : session.link().queuedBytes();

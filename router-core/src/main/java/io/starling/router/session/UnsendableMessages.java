@@ -65,7 +65,7 @@ final class UnsendableMessages {
                 isTooLong ? Fate.TOO_LONG : Fate.NOT_SERIALIZABLE));
   }
 
-  /** A callee's error becomes one of ours, and ours loses its text; a third attempt is not made. */
+  /** Replaces a callee's error with the router's, or strips the router's text. No third attempt. */
   private static void replaceError(Session session, Error error, SendResult result) {
     if (error.payload() instanceof ValuePayload text && !text.isEmpty()) {
       session.send(
@@ -83,7 +83,7 @@ final class UnsendableMessages {
     }
   }
 
-  /** Omits the announcements of features. Such a client uses what it knows of the router. */
+  /** Omits the feature announcements. Such a client must rely on what it knows about the router. */
   private static Map<String, Object> shortened(Map<String, Object> details) {
     Map<String, Object> shorter = new LinkedHashMap<>(details);
     shorter.remove(Session.AGENT);

@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Tells operators which clients break the protocol, and how. A client can cause such lines at will,
- * so there are at most a few a second; the next line tells how many were left out.
+ * Logs protocol violations. A client can cause them at will, so the lines are rate-limited, and the
+ * next line counts the omitted ones.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -21,7 +21,6 @@ final class ViolationLog {
 
   private final LogLimiter limiter = new LogLimiter(LINES_PER_SECOND, Duration.ofSeconds(1));
 
-  /** Tells of a violation, unless there were too many lately. */
   void add(long session, ProtocolViolation violation, long now) {
     if (!limiter.admits(now)) {
       return;

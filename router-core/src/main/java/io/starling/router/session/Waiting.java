@@ -23,11 +23,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session whose request waits for somebody outside to decide: later messages wait behind it, so
- * that they keep their order. CANCEL takes effect at once, also on a CALL that waits; GOODBYE and
- * ABORT do as well, except that GOODBYE waits for a validation. When much waits the client is not
- * read from any more; what was read already still gets in, up to a bound that ends the session. A
- * message that does not fit in the routing memory ends the session too.
+ * Queues a session's messages while a request waits for an authorizer or a validation, so that they
+ * keep their order.
+ *
+ * <p>CANCEL takes effect at once, even on a queued CALL. So do GOODBYE and ABORT, except that
+ * GOODBYE waits for a validation.
+ *
+ * <p>A long queue pauses reading. Messages that were already read are still queued, up to a hard
+ * limit. Exceeding that limit or the routing memory ends the session.
  *
  * <p>Threads: belongs to the session's home loop.
  */
@@ -36,7 +39,7 @@ final class Waiting {
   static final int MESSAGES_PAUSE = 100;
   static final int BYTES_PAUSE = 64 << 10;
 
-  /** More than one read of 64 KiB can have, which nobody can take back. */
+  /** More messages than fit in one 64 KiB read, which a pause cannot undo. */
   static final int MESSAGES_MAX = 8_192;
 
   static final int BYTES_MAX = 8 << 20;
@@ -48,14 +51,14 @@ final class Waiting {
   private @Nullable Uri goodbyeReason;
   private final Set<Long> canceled = new HashSet<>();
 
-  /** The first message is the one that is decided on. */
+  /** The first message is the one that needs the decision. */
   Waiting(Session session, Message first) {
     this.session = session;
     this.messages = new ParkedMessages(session.allowance().account());
     add(first);
   }
 
-  /** Returns a wait for the router's own validation, of which the client can know nothing. */
+  /** Returns a wait for the router's own validation, which the client cannot see. */
   static Waiting forValidation(Session session, Message first) {
     Waiting waiting = new Waiting(session, first);
     waiting.isForValidation = true;
@@ -90,7 +93,7 @@ final class Waiting {
     }
   }
 
-  /** Keeps a message that has to wait; false when it is one that has not. */
+  /** Queues a message or cancels a queued CALL. Returns false if the caller must handle it now. */
   boolean takes(Message message) {
     return switch (message) {
       case Call _,
@@ -127,7 +130,7 @@ final class Waiting {
     }
   }
 
-  /** Answers a CALL that waits and is not open yet; false when none of this id does. */
+  /** Cancels a queued CALL. Returns false if none has this id. */
   private boolean cancels(long request) {
     boolean waits =
         messages.stream()
@@ -139,7 +142,7 @@ final class Waiting {
     return waits;
   }
 
-  /** Answers each CALL that waits and is not open yet, unless the client will repeat it. */
+  /** Fails each queued CALL that has not started, unless the client will retry it. */
   void answerCalls() {
     for (Message message : messages.stream().toList()) {
       if (message instanceof Call call
@@ -156,17 +159,17 @@ final class Waiting {
     }
   }
 
-  /** Returns whether a message that waited is a CALL that has had its answer. */
+  /** Returns whether a queued message is a CALL that was already answered. */
   boolean isCanceled(Message message) {
     return message instanceof Call call && canceled.contains(call.request());
   }
 
-  /** Takes the next message out, to be released; null when there is none. */
+  /** Removes the next message, or returns null. The caller releases its payload. */
   @Nullable Message next() {
     return messages.poll();
   }
 
-  /** Takes what waits behind another request over, which is the next one that is decided on. */
+  /** Takes over the remaining messages and the state of the previous wait. */
   void followedBy(Waiting other) {
     messages.takeOver(other.messages);
     canceled.addAll(other.canceled);
@@ -175,7 +178,7 @@ final class Waiting {
     other.paused = false;
   }
 
-  /** Nothing waits any more. */
+  /** Drops the queued messages, and resumes reading. */
   void end() {
     for (Message message = next(); message != null; message = next()) {
       if (isForValidation && message instanceof Publish publish) {
