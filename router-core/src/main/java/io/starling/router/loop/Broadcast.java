@@ -30,7 +30,7 @@ public final class Broadcast {
     waitingReceivers++;
   }
 
-  /** Called for each receiver that has its turn. The last one releases the frames. */
+  /** Called when a receiver has been served. The last one releases the frames. */
   void removeReceiver() {
     if (--waitingReceivers == 0) {
       release();
@@ -58,7 +58,7 @@ public final class Broadcast {
     return forAutobahn;
   }
 
-  /** Returns the frames of one of its forms, or null if the present receiver is the only one. */
+  /** Returns the shared frames of one of its forms, or null if there is only one receiver. */
   @Nullable SharedFrames framesOf(Broadcast form) {
     if (form.frames == null && waitingReceivers > 1) {
       form.frames = new SharedFrames();

@@ -29,8 +29,8 @@ public final class BrokenChains {
   BrokenChains() {}
 
   /**
-   * Returns whether refusing a publication with this error breaks a chain. A publication with a
-   * deduplication id can wait for a correction. Others are dropped then, and hold up nothing.
+   * Returns whether refusing a publication with this error breaks a chain. If the error may need a
+   * correction, only a publication with a deduplication id does. Others are dropped.
    */
   static boolean isBrokenBy(Publish publish, Error refusal) {
     return id(publish) > 0

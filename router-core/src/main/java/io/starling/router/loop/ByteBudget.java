@@ -1,7 +1,7 @@
 package io.starling.router.loop;
 
 /**
- * A number of bytes to be taken and given back.
+ * A byte counter with a limit.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -14,7 +14,7 @@ public final class ByteBudget {
     this.most = most;
   }
 
-  /** Takes bytes if they are there. */
+  /** Takes bytes, or returns false if that would exceed the limit. */
   public boolean take(long bytes) {
     if (bytes > most - taken) {
       return false;
@@ -23,7 +23,6 @@ public final class ByteBudget {
     return true;
   }
 
-  /** Gives bytes back that were taken. */
   public void giveBack(long bytes) {
     taken -= bytes;
   }

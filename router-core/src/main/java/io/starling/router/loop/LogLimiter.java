@@ -3,7 +3,7 @@ package io.starling.router.loop;
 import java.time.Duration;
 
 /**
- * Limits a log line that a client or a lasting fault can cause again and again. A period begins
+ * Rate-limits a log line that a client or a persistent error can cause repeatedly. A period begins
  * with its first line.
  *
  * <p>Threads: safe for all. Times are nanoseconds of an arbitrary origin.

@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A mutable map from ids to objects: open addressing with linear probing, no entry objects and no
- * boxing. Ids are any {@code long} but 0, which no WAMP id is.
+ * boxing. A key is any {@code long} except 0, which is never a WAMP id.
  *
- * <p>{@link #get}, {@link #put} and {@link #remove} take constant time on average and allocate only
- * when the table grows (above three quarters full) or shrinks (below one eighth, and never below 16
- * places). An empty map that was never filled owns no table. Ascending and random ids spread
- * evenly; whoever chooses ids to collide can make an operation linear in the entries, so a map
- * keyed by what a peer chooses needs a bound on its size.
+ * <p>{@link #get}, {@link #put} and {@link #remove} take constant time on average. They allocate
+ * only when the table grows (above three quarters full) or shrinks (after staying below one eighth,
+ * and never below 128 slots). A map that was never filled owns no table. Ascending and random ids
+ * spread evenly, but crafted collisions make an operation linear. So a map whose keys a peer
+ * chooses needs a size limit.
  *
  * <p>Threads: belongs to one thread.
  *
@@ -22,25 +22,24 @@ public final class LongMap<V> {
 
   private static final int CAPACITY_FIRST = 4;
   private static final int CAPACITY_SHRUNK_MIN = 128;
-  // The table of all empty maps: full before its first key, so nothing is ever written to it.
+  // Shared by all empty maps. It counts as full, so nothing is ever written to it.
   private static final long[] NO_KEYS = {0};
   private static final @Nullable Object[] NO_VALUES = {null};
 
   /** Receives the entries of a map. */
   @FunctionalInterface
   public interface EntryConsumer<V> {
-    /** Takes one entry. */
     void accept(long key, V value);
   }
 
-  // A place is free when its key is 0. There is always a free place, where probing ends.
+  // A slot is free if its key is 0. There is always a free slot, where probing ends.
   private long[] keys = NO_KEYS;
   private @Nullable Object[] values = NO_VALUES;
   private int shift;
   private int size;
   private int modifications;
-  // Removals since the map was last a quarter full. A map that fills and empties in turn, as that
-  // of a session with many calls at a time, shall not make a new table each time.
+  // Removals since the map was last a quarter full. They delay shrinking, so that a map that
+  // repeatedly fills and empties, like a busy session's calls, keeps its table.
   private int sparseRemovals;
 
   public LongMap() {}
@@ -50,7 +49,6 @@ public final class LongMap<V> {
     return valueAt(find(key));
   }
 
-  /** Returns whether there is a value for a key. */
   public boolean containsKey(long key) {
     return get(key) != null;
   }
@@ -97,17 +95,15 @@ public final class LongMap<V> {
     }
   }
 
-  /** Returns the number of entries. */
   public int size() {
     return size;
   }
 
-  /** Returns whether there are no entries. */
   public boolean isEmpty() {
     return size == 0;
   }
 
-  /** Removes all entries and gives the table back. */
+  /** Removes all entries and releases the table. */
   public void clear() {
     modifications++;
     keys = NO_KEYS;
@@ -116,9 +112,9 @@ public final class LongMap<V> {
   }
 
   /**
-   * Hands all entries to a consumer, in no particular order.
+   * Visits all entries, in no particular order.
    *
-   * @throws ConcurrentModificationException when the consumer adds or removes a key
+   * @throws ConcurrentModificationException if the consumer adds or removes a key
    */
   public void forEach(EntryConsumer<? super V> consumer) {
     int expected = modifications;
@@ -133,12 +129,12 @@ public final class LongMap<V> {
     }
   }
 
-  /** Returns the number of places, for tests of growing and shrinking. */
+  /** Returns the number of slots, for tests of growing and shrinking. */
   int capacity() {
     return keys.length < CAPACITY_FIRST ? 0 : keys.length;
   }
 
-  /** Returns the place of a key, or the free place where probing for it ended. */
+  /** Returns the slot of a key, or the free slot where probing for it ended. */
   private int find(long key) {
     int place = home(key);
     while (keys[place] != key && keys[place] != 0) {
@@ -164,8 +160,8 @@ public final class LongMap<V> {
   }
 
   /**
-   * Frees a place and moves later entries of the same run back, so that probing never meets a gap
-   * before it meets its key and no tombstones pile up.
+   * Backward-shift deletion: moves later entries of the same run back, so that probing never meets
+   * a gap before its key and needs no tombstones.
    */
   private void closeGap(int freed) {
     int gap = freed;

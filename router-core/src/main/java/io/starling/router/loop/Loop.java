@@ -78,12 +78,12 @@ public final class Loop {
   private final AtomicReference<@Nullable Work> work = new AtomicReference<>();
 
   /**
-   * Makes a loop.
+   * Creates a loop.
    *
    * @param index its number, from 0 to 63
    * @param nodes the other nodes
-   * @param secureRandom where session ids come from: unpredictable
-   * @param random where publication ids and choices come from
+   * @param secureRandom an unpredictable generator, for session ids
+   * @param random the generator for publication ids and random choices
    */
   public Loop(
       int index,
@@ -142,7 +142,7 @@ public final class Loop {
     return nodes;
   }
 
-  /** Runs a task on this loop, once all linked nodes have installed this node's present routes. */
+  /** Runs a task on this loop, once all linked nodes have installed this node's current routes. */
   public void whenRoutesActive(Runnable then) {
     if (nodes().nodes().isEmpty()) {
       then.run();
@@ -175,22 +175,21 @@ public final class Loop {
     return remoteFanOut;
   }
 
-  /** Bounds the arguments of open calls that are kept for another callee, of all realms. */
+  /** Limits the call arguments that are kept for a retry on another callee, across all realms. */
   public ByteBudget keptArguments() {
     return keptArguments;
   }
 
-  /** Returns what the sessions of this loop may take for subscriptions, registrations and calls. */
+  /** Returns this loop's share of the memory for subscriptions, registrations and calls. */
   public RoutingShare memory() {
     return memory;
   }
 
-  /** Says what the sessions of this loop share with those of others. */
   public void setMemory(RoutingShare share) {
     memory = share;
   }
 
-  /** Returns the memory for what is read of calls that other modules answer. */
+  /** Returns the memory for the decoded arguments of calls that other modules answer. */
   public ValueMemory values() {
     return values;
   }
@@ -200,27 +199,24 @@ public final class Loop {
     return values.budget();
   }
 
-  /** Says which memory the loop shares with others for that. */
+  /** Sets the memory for decoded arguments, which all loops share. */
   public void setValues(ValueMemory shared) {
     values = shared;
   }
 
-  /** Returns what records traces. */
   public Tracer tracer() {
     return tracer;
   }
 
-  /** Says what records traces. */
   public void setTracer(Tracer next) {
     tracer = next;
   }
 
-  /** Returns how short of memory the node is. */
+  /** Returns the node's memory pressure. */
   public MemoryPressure shortage() {
     return memoryPressure;
   }
 
-  /** Says how short of memory the node is. */
   public void setShortage(MemoryPressure next) {
     memoryPressure = next;
   }
@@ -229,7 +225,7 @@ public final class Loop {
     return random;
   }
 
-  /** Makes values of the payloads that are for the router itself. */
+  /** Returns the decoder for payloads that the router itself reads. */
   public PayloadReader payloads() {
     PayloadReader present = payloads;
     if (present == null) {
@@ -254,32 +250,32 @@ public final class Loop {
     return now;
   }
 
-  /** Says by which clock {@link #unixMillis()} goes. */
+  /** Sets the clock for {@link #unixMillis()}. */
   public void setWallClock(WallClock clock) {
     wallClock = clock;
   }
 
-  /** Returns when the latest rounds ended. */
+  /** Returns the end times of recent rounds. */
   public Rounds rounds() {
     return rounds;
   }
 
-  /** Ends a round: what it has for clients has left. */
+  /** Ends a round, after its output has been written to the clients. */
   public void endRound(long now) {
     rounds.end(now);
   }
 
-  /** Returns who had messages in the last minute. */
+  /** Returns the traffic statistics of the last minute. */
   public RecentTraffic traffic() {
     return traffic;
   }
 
-  /** Returns what tells of slow calls. */
+  /** Returns the slow call log. */
   public SlowCalls slowCalls() {
     return slowCalls;
   }
 
-  /** Says what tells of slow calls, which loops share. */
+  /** Sets the slow call log, which all loops share. */
   public void setSlowCalls(SlowCalls shared) {
     slowCalls = shared;
   }
@@ -289,14 +285,14 @@ public final class Loop {
     return isObserved && observers.covers(realm);
   }
 
-  /** Tells those who look on what has become of a message. */
+  /** Reports a message's fate to the observers. */
   public void tell(Passage passage) {
     if (isObserved) {
       observers.tell(passage, now);
     }
   }
 
-  /** Tells of a message that does not reach whom it is for, which is remembered. */
+  /** Counts and records an undelivered message, and reports it to the observers. */
   public void lost(Passage passage) {
     assert checkThread();
     counters().add(passage.fate());
@@ -309,23 +305,22 @@ public final class Loop {
     isObserved = any;
   }
 
-  /** Returns all who look on at this loop and at others. */
+  /** Returns the message observers, which all loops share. */
   public Observers observers() {
     return observers;
   }
 
-  /** Says who they are. */
+  /** Sets the shared observers, and registers this loop with them. */
   public void setObservers(Observers shared) {
     observers = shared;
     shared.observe(this);
   }
 
-  /** Returns the messages that were lost. */
+  /** Returns the record of lost messages. */
   public Losses losses() {
     return losses;
   }
 
-  /** Returns what tells the time of day. */
   public WallClock wallClock() {
     return wallClock;
   }
@@ -351,17 +346,17 @@ public final class Loop {
     return work.getOpaque();
   }
 
-  /** Counts one. */
+  /** Increments a counter. */
   public void count(Counter counter) {
     counters.add(counter);
   }
 
-  /** Draws a session id, which leads to this loop and node: {@link SessionIds}. */
+  /** Generates a session id, which encodes this loop and node; see {@link SessionIds}. */
   public long drawSessionId() {
     return SessionIds.draw(secureRandom, nodes.tag(), index);
   }
 
-  /** Draws a publication id. */
+  /** Generates a random publication id. */
   public long drawPublicationId() {
     return drawId(random);
   }
@@ -370,25 +365,24 @@ public final class Loop {
     return (generator.nextLong() & (Ids.MAX - 1)) + 1;
   }
 
-  /** Draws unpredictable bytes. */
+  /** Generates unpredictable bytes. */
   public byte[] drawSecret(int length) {
     byte[] secret = new byte[length];
     secureRandom.nextBytes(secret);
     return secret;
   }
 
-  /** Draws a name for a client that has none: 128 unpredictable bits. */
+  /** Generates an authid for a client that has none: 128 unpredictable bits. */
   public String drawAuthid() {
     return HexFormat.of().formatHex(drawSecret(16));
   }
 
   /**
-   * Hands work to another loop. A loop that rests is woken at the end of this one's round, when it
-   * finds all that the round has for it: to wake it for the first would have it work, and write to
-   * the network, for one message at a time.
+   * Posts work to another loop. An idle loop is woken only at the end of this loop's round, so that
+   * it handles the round's mail, and writes to the network, in one batch.
    *
-   * @param bytes the size of the mail's payload. The read buffer behind it is shared with other
-   *     messages of the same read and not counted, or it would be counted for each of them
+   * @param bytes the size of the mail's payload. This excludes the underlying read buffer, which
+   *     all messages of the same read share
    */
   public void post(Loop receiver, Mail mail, long bytes) {
     assert checkThread();
@@ -400,7 +394,7 @@ public final class Loop {
     }
   }
 
-  /** Wakes the loops that have got mail in this round. */
+  /** Wakes the loops that were sent mail in this round. */
   public void wakeOthers() {
     for (int i = 0; i < unnoticed.size(); i++) {
       unnoticed.get(i).wakeUp();
@@ -409,20 +403,20 @@ public final class Loop {
   }
 
   /**
-   * Says how the end of a round is asked for.
+   * Sets the callback that schedules the end of a round.
    *
-   * @param request called on the loop's thread when a round has its first mail for a resting loop;
-   *     it makes the thread call {@link #wakeOthers()} soon
+   * @param request makes the thread call {@link #wakeOthers()} soon; called on the loop's thread at
+   *     a round's first mail for an idle loop
    */
   public void onRoundEnd(Runnable request) {
     roundEnd = request;
   }
 
   /**
-   * Hands work to a loop, from any thread.
+   * Posts work to a loop, from any thread.
    *
-   * @param bytes the size of the mail's payload. The read buffer behind it is shared with other
-   *     messages of the same read and not counted, or it would be counted for each of them
+   * @param bytes the size of the mail's payload. This excludes the underlying read buffer, which
+   *     all messages of the same read share
    */
   public static void postFromOutside(Loop receiver, Mail mail, long bytes) {
     receiver.mailbox.post(mail, bytes);
@@ -448,7 +442,7 @@ public final class Loop {
                 });
   }
 
-  /** Says how this loop's thread is made to drain the mailbox soon; from any thread. */
+  /** Sets the callback that makes this loop's thread drain the mailbox soon; from any thread. */
   public void onWork(Runnable wakeup) {
     this.wakeup = wakeup;
   }
@@ -483,7 +477,7 @@ public final class Loop {
     }
   }
 
-  /** Carries out what the handlers appended. */
+  /** Performs the outputs that the handlers have queued. */
   public void drainOutputs() {
     outputs.drain();
   }

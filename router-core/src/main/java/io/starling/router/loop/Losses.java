@@ -18,18 +18,17 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Remembers the messages that did not reach whom they were for. Those that a session loses in the
- * same way are one entry, so that one client does not have the others forgotten. A session that
- * misses events or exceeds a rate leaves a line in the log for each minute of it. A closed
- * connection and a revocation are logged immediately.
+ * Records undelivered messages. A session's losses of the same kind share one entry, so that one
+ * client cannot evict the entries of others. A session that misses events or exceeds a rate is
+ * logged once per minute. A closed connection and a revocation are logged immediately.
  *
- * <p>Threads: belongs to one loop, but for {@link #all}.
+ * <p>Threads: belongs to one loop, except for {@link #all}.
  */
 public final class Losses extends Timer {
 
   static final int KEPT_MAX = 256;
 
-  /** What a session may have of these when others need room. */
+  /** In a full table, a session with more entries than this evicts its own. */
   private static final int KEPT_OF_SESSION = KEPT_MAX / 4;
 
   static final int LINES_MAX = 20;
@@ -47,11 +46,11 @@ public final class Losses extends Timer {
    * Messages that were lost in the same way.
    *
    * @param match how a subscription or registration matches its URI; exact for other messages
-   * @param from who has sent the last of them
-   * @param to who did not get it
+   * @param from the sender of the last one
+   * @param to its intended receiver
    * @param detail as in {@link Passage}
    * @param unixMillis when it was lost
-   * @param number how many there were
+   * @param number the number of lost messages
    */
   public record Loss(
       Uri realm,
@@ -65,7 +64,7 @@ public final class Losses extends Timer {
       long unixMillis,
       long number) {
 
-    /** Returns whose loss it is. */
+    /** Returns the affected party: the receiver if it is a session, otherwise the sender. */
     Party loser() {
       return to.session() == 0 ? from : to;
     }
@@ -95,7 +94,7 @@ public final class Losses extends Timer {
   private final TimerWheel timers;
   private final SequencedMap<Kind, Loss> kept = new LinkedHashMap<>();
 
-  /** How many of these each session has. */
+  /** The number of entries per session. */
   private final Map<Long, Integer> kinds = new HashMap<>();
 
   private final Map<Long, Missed> unlogged = new HashMap<>();
@@ -107,7 +106,6 @@ public final class Losses extends Timer {
     this.timers = timers;
   }
 
-  /** Adds a message. */
   synchronized void add(Passage passage, long now, long unixMillis) {
     Loss added =
         new Loss(
@@ -171,14 +169,16 @@ public final class Losses extends Timer {
     }
   }
 
-  /** Returns what makes room: first what is of a session that has much already. */
+  /**
+   * Returns the entry to evict: the session's oldest if it has many, otherwise the oldest of all.
+   */
   private Kind oldest(long loser) {
     return kinds.getOrDefault(loser, 0) > KEPT_OF_SESSION
         ? kept.keySet().stream().filter(kind -> kind.session == loser).findFirst().orElseThrow()
         : kept.sequencedKeySet().getFirst();
   }
 
-  /** Returns what is remembered, the latest last; from any thread. */
+  /** Returns all entries, oldest first; from any thread. */
   public synchronized List<Loss> all() {
     return List.copyOf(kept.values());
   }

@@ -7,16 +7,15 @@ import java.util.function.Consumer;
 import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
 
 /**
- * Work that other threads leave for an event loop: a queue with many producers, one consumer, one
- * wake-up per batch and a soft bound in bytes.
+ * An event loop's work queue, with many producers, one consumer, one wake-up per batch and a soft
+ * limit in bytes.
  *
- * <p>A post is always taken, because a call that was lost here would never be answered. What may be
- * dropped, which are events, is posted only after {@link #hasRoom} has said yes. Items of one
- * producer keep their order.
+ * <p>A post always succeeds, because a lost call would never be answered. Events can be dropped, so
+ * their producers check {@link #hasRoom} first. Items of one producer keep their order.
  *
  * <p>The wake-up runs in the thread that posts, when the mailbox turns from idle to having work,
- * and in the consumer's thread, when {@link #drain} leaves items behind. It must make the consumer
- * call {@code drain} soon and not call it itself, and it must not throw.
+ * and in the consumer's thread, when {@link #drain} leaves items behind. It must schedule {@code
+ * drain} on the consumer, and must neither call it directly nor throw.
  *
  * <pre>{@code
  * var mailbox = new Mailbox<Work>(64 << 20, () -> loop.execute(this::drainMailbox));
@@ -31,7 +30,7 @@ import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
  */
 public final class Mailbox<T> {
 
-  /** What an item counts in addition to the bytes that its poster names: its place in the queue. */
+  /** The bytes charged for an item's queue slot, in addition to those that its producer states. */
   public static final int ITEM_BYTES = 32;
 
   private static final int CHUNK_ITEMS = 1024;
@@ -41,10 +40,10 @@ public final class Mailbox<T> {
   private static final int AWAKE = 32;
   private static final int CELLS = 48;
 
-  /** An item whose bytes are given back when it is drained. */
+  /** An item whose bytes are released when it is drained. */
   private record Weighed(Object item, long bytes) {}
 
-  // A chunk is used in circles while the consumer keeps up; another one is linked when it is full.
+  // A chunk is a ring buffer while the consumer keeps up; another one is linked when it is full.
   private final MpscUnboundedVarHandleArrayQueue<Object> queue =
       new MpscUnboundedVarHandleArrayQueue<>(CHUNK_ITEMS);
   private final long bytesMax;
@@ -55,10 +54,10 @@ public final class Mailbox<T> {
   private final AtomicLongArray cells = new AtomicLongArray(CELLS);
 
   /**
-   * Makes an empty mailbox.
+   * Creates a mailbox.
    *
-   * @param bytesMax the soft bound for {@link #hasRoom}, in bytes
-   * @param wakeup makes the consumer call {@link #drain}; called by posters and by the consumer
+   * @param bytesMax the soft limit for {@link #hasRoom}, in bytes
+   * @param wakeup makes the consumer call {@link #drain}; called by producers and by the consumer
    */
   public Mailbox(long bytesMax, Runnable wakeup) {
     if (bytesMax < 0) {
@@ -69,10 +68,10 @@ public final class Mailbox<T> {
   }
 
   /**
-   * Leaves an item for the consumer; never blocks, whatever the bound. It allocates only for items
-   * with bytes and when the queue grows.
+   * Queues an item, even above the limit, and never blocks. It allocates only for items with bytes
+   * and when the queue grows.
    *
-   * @param bytes the memory that the item holds beyond itself, at least 0
+   * @param bytes the additional memory that the item holds, at least 0
    */
   public void post(T item, long bytes) {
     if (postUnnoticed(item, bytes)) {
@@ -81,11 +80,10 @@ public final class Mailbox<T> {
   }
 
   /**
-   * Leaves an item as {@link #post} does, but leaves the wake-up to the caller: who posts many
-   * items in a row wakes the consumer once, behind the last, so that it finds all of them. Until
-   * then nobody else wakes it.
+   * Like {@link #post}, but leaves the wake-up to the caller, which can then wake the consumer once
+   * for a whole batch. Until then, no other producer wakes it.
    *
-   * @param bytes the memory that the item holds beyond itself, at least 0
+   * @param bytes the additional memory that the item holds, at least 0
    * @return whether the caller must call {@link #wakeUp()} soon
    */
   public boolean postUnnoticed(T item, long bytes) {
@@ -98,7 +96,7 @@ public final class Mailbox<T> {
     return cells.get(AWAKE) == 0 && cells.compareAndSet(AWAKE, 0, 1);
   }
 
-  /** Wakes the consumer up, as {@link #postUnnoticed} has asked for; from any thread. */
+  /** Wakes the consumer, after {@link #postUnnoticed} has returned true; from any thread. */
   public void wakeUp() {
     wakeup.run();
   }
@@ -108,16 +106,16 @@ public final class Mailbox<T> {
     return bytes <= bytesMax - bytes() - ITEM_BYTES;
   }
 
-  /** Returns the bytes of all items inside, each with {@link #ITEM_BYTES}. */
+  /** Returns the bytes of all queued items, including {@link #ITEM_BYTES} for each. */
   public long bytes() {
     return cells.get(ACCOUNT);
   }
 
   /**
-   * Hands items to a handler in order. When items remain, or arrive meanwhile, the wake-up is
-   * called again. An exception of the handler ends the drain; its item counts as handled.
+   * Passes items to a handler in order, and calls the wake-up again if any remain. If the handler
+   * throws, the drain ends, and that item counts as handled.
    *
-   * @param max the number of items handled at most
+   * @param max the maximum number of items to handle
    * @return the number handled
    */
   public int drain(int max, Consumer<? super T> handler) {
@@ -148,8 +146,8 @@ public final class Mailbox<T> {
   }
 
   /**
-   * A poster offers first and looks at the flag afterwards, the consumer clears the flag first and
-   * looks at the queue afterwards: one of the two sees the other.
+   * A producer adds its item and then reads the flag. The consumer clears the flag and then reads
+   * the queue. So no wake-up is lost.
    */
   private void wakeUpAgainOrRest() {
     if (queue.isEmpty()) {

@@ -18,7 +18,6 @@ public final class MemoryLease {
   private final Reservation reservation;
   private long used;
 
-  /** Creates an unused lease. */
   public MemoryLease(MemoryAccount account) {
     this.reservation = account.open();
   }

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who looks on at the messages of all loops. While there is nobody, loops know none. An observer of
- * one realm is never called for the messages of other realms.
+ * The message observers of all loops. While there are none, the loops skip reporting. An observer
+ * of one realm is never called for the messages of other realms.
  *
  * <p>Threads: safe for all.
  */
@@ -34,7 +34,6 @@ public final class Observers {
   private volatile Reporter reporter = Reporter.NONE;
   private volatile OperatorEvents operatorEvents = OperatorEvents.NONE;
 
-  /** Nobody looks on yet. */
   public Observers() {}
 
   void observe(Loop loop) {
@@ -51,7 +50,6 @@ public final class Observers {
     changed();
   }
 
-  /** Removes an observer. */
   public synchronized void remove(Observer observer) {
     Uri realm = observer.realm();
     if (realm == null) {
@@ -100,12 +98,12 @@ public final class Observers {
     return observers.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
-  /** Says who remembers refused logins: only the authenticator knows why they were. */
+  /** Sets the source of refused logins, because only the authenticator knows the reasons. */
   public void setRefusedLogins(Supplier<List<?>> views) {
     refusedLogins = views;
   }
 
-  /** Returns the last logins that were refused, as administrators are told. */
+  /** Returns the recently refused logins, in the form that administrators see. */
   public List<?> refusedLogins() {
     return refusedLogins.get();
   }

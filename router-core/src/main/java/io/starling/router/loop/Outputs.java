@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What handling an input wants done at the links, in order. Handlers append, the loop drains when
- * the handler has returned: so nothing is sent from inside a handler, and a link that fails cannot
- * call back into half-changed state.
+ * The ordered queue of actions on links that an input causes. Handlers append, and the loop drains
+ * the queue after the handler has returned. Nothing is sent from inside a handler, so a failing
+ * link cannot call back into half-updated state.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -48,7 +48,7 @@ public final class Outputs {
   private final LogLimiter failureLines = LogLimiter.perMinute(FAILURE_LINES);
   private final AutobahnDialect autobahn = new AutobahnDialect();
 
-  /** In turns who gets something, a {@link Peer} or a {@link Link}, and what. */
+  /** Pairs of a receiver, which is a {@link Peer} or a {@link Link}, and an action. */
   private @Nullable Object[] queue = new @Nullable Object[CAPACITY];
 
   private int size;
@@ -81,7 +81,7 @@ public final class Outputs {
     append(link, cause);
   }
 
-  /** Appends an end to reading from a connection. */
+  /** Appends a pause in reading from a connection. */
   public void pauseReading(Link link) {
     append(link, Reading.PAUSE);
   }
@@ -106,7 +106,7 @@ public final class Outputs {
     size += 2;
   }
 
-  /** Carries all out, also what is appended meanwhile. */
+  /** Performs all actions, including those appended during the drain. */
   void drain() {
     try {
       for (int i = 0; i < size; i += 2) {
@@ -117,7 +117,7 @@ public final class Outputs {
     }
   }
 
-  /** Carries one out. A link that fails is closed and holds nobody else up. */
+  /** Performs one action. A link that throws is closed, and does not affect the others. */
   private void carryOut(Object receiver, Object action) {
     Peer peer = receiver instanceof Peer client ? client : null;
     Link link = peer == null ? (Link) receiver : peer.link();
@@ -140,7 +140,7 @@ public final class Outputs {
     try {
       link.close(CloseCause.INTERNAL_ERROR);
     } catch (RuntimeException | VirtualMachineError _) {
-      // It had no memory for its last message either, and closes without one.
+      // Sending its last message failed too, so it closes without one.
     }
     if (peer != null && peer.isOpen()) {
       peer.sendFailed();
@@ -181,7 +181,7 @@ public final class Outputs {
   }
 
   /**
-   * One input can cause many messages for a session. None is encoded after its queue has ended it.
+   * One input can cause many messages for a session. After an overflow, the rest are not encoded.
    */
   private boolean isOverflow(@Nullable Peer peer, Message message) {
     return peer != null

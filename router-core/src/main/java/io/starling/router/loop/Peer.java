@@ -53,7 +53,6 @@ public abstract class Peer implements Account {
   private @Nullable Broadcast pacedEvent;
   private boolean awaitsTurn;
 
-  /** Makes a peer with an open session. */
   protected Peer(long id, Loop loop, Link link, Principal principal, PeerRoles roles) {
     this.id = id;
     this.loop = loop;
@@ -80,7 +79,6 @@ public abstract class Peer implements Account {
     return link;
   }
 
-  /** Returns who the client is. */
   public final Principal principal() {
     return principal;
   }
@@ -103,7 +101,7 @@ public abstract class Peer implements Account {
         || (isAutobahn && passthru.encryption() != null);
   }
 
-  /** Returns what others are told about this session; on the home loop. */
+  /** Returns this session's details for the meta API; on the home loop. */
   public Map<String, @Nullable Object> details() {
     return Map.of();
   }
@@ -128,17 +126,17 @@ public abstract class Peer implements Account {
     return open;
   }
 
-  /** Says that the end of this session is told to nobody; on the home loop. */
+  /** Suppresses this session's testaments and {@code on_leave} event; on the home loop. */
   public final void silence() {
     silenced = true;
   }
 
-  /** Returns whether the end of this session is told to nobody; on the home loop. */
+  /** Returns whether {@code silence()} was called; on the home loop. */
   public final boolean isSilenced() {
     return silenced;
   }
 
-  /** Marks the session closed: nothing is sent to it from now on, and nobody holds it up. */
+  /** Marks the session closed, which drops later messages to it and ends all read pauses. */
   protected final void markClosed() {
     flushPacedEvent();
     open = false;
@@ -158,14 +156,14 @@ public abstract class Peer implements Account {
     }
   }
 
-  /** Ends one pause; without effect when the session was closed meanwhile. On the home loop. */
+  /** Ends one pause, unless the session has closed; on the home loop. */
   public final void resumeReading() {
     if (pauses > 0 && --pauses == 0) {
       loop.outputs().resumeReading(link);
     }
   }
 
-  /** Returns what others are told about this peer when it is disclosed; on the home loop. */
+  /** Returns the identity that is disclosed to other sessions; on the home loop. */
   public final Discloser discloser() {
     Discloser present = discloser;
     if (present == null) {
@@ -180,17 +178,17 @@ public abstract class Peer implements Account {
     return null;
   }
 
-  /** Returns who this is, for diagnostics. They outlive the session, so a huge authid is cut. */
+  /** Returns this peer's identity for diagnostics. They outlive it, so a huge authid is cut. */
   public final Party party() {
     return new Party("", id, Losses.shortened(principal.authid()), address(), link.clientId());
   }
 
-  /** Refuses a request, with an answer unless it is a PUBLISH that wants none; on the home loop. */
+  /** Refuses a request. An unacknowledged PUBLISH gets no error. On the home loop. */
   public final void refuse(Uri realm, Message request, Error refusal) {
     refuse(Passage.refused(realm, request, party(), refusal), refusal);
   }
 
-  /** Refuses a request, and records another cause or text than the error has. */
+  /** Refuses a request, and records a cause or text that can differ from the error's. */
   public final void refuse(Passage refused, Error refusal) {
     Uri realm = refused.realm();
     Message request = refused.message();
@@ -223,7 +221,7 @@ public abstract class Peer implements Account {
   /** Called when the router refuses a call that this peer may not make. */
   protected void callDenied(Uri realm, Uri procedure) {}
 
-  /** Publishes for operators that this session has attempted what it may not do. */
+  /** Publishes the operator event {@code action.refused} for this session. */
   public final void reportForbidden(Uri realm, MessageType request, @Nullable Uri uri) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("session", id);
@@ -308,8 +306,8 @@ public abstract class Peer implements Account {
   public abstract void violate(String text);
 
   /**
-   * A message of the client breaks the protocol: it is answered with an error, or the session ends
-   * with ABORT when it has no answer or the realm is strict; on the home loop.
+   * Handles a message that violates the protocol. It gets an error, or the session ends with ABORT
+   * if the message has no reply or the realm is strict. On the home loop.
    */
   public abstract void violate(Message message, String text);
 
@@ -325,31 +323,30 @@ public abstract class Peer implements Account {
   }
 
   /**
-   * Counts one more of something that this session is about to have, if it has limits; on the home
-   * loop.
+   * Charges one more of a resource to this session's limits, if it has any; on the home loop.
    *
-   * @param has how many it has
-   * @param uriLength the length of the URI that is kept for it, or 0
-   * @return the limit for which it may not have it, or null
+   * @param has the session's current count
+   * @param uriLength the length of the URI that is kept for the resource, or 0
+   * @return the exceeded limit, or null
    */
   public @Nullable LimitExceeded enter(Resource resource, int has, int uriLength) {
     return null;
   }
 
-  /** Counts one less of something; on the home loop. */
+  /** Releases one of a resource; on the home loop. */
   public void leave(Resource resource, int uriLength) {}
 
   /**
-   * Takes memory for what is kept for a call or registration of this session; on the home loop.
+   * Charges memory for a call or registration of this session; on the home loop.
    *
-   * @return whether there is so much for it
+   * @return false if there is not enough
    */
   @Override
   public boolean keep(long bytes) {
     return true;
   }
 
-  /** Gives back what was taken by {@link #keep}; on the home loop. */
+  /** Releases memory that {@link #keep} has charged; on the home loop. */
   @Override
   public void letGo(long bytes) {}
 
@@ -362,14 +359,12 @@ public abstract class Peer implements Account {
   /** Counts a call of this peer that has failed; on the home loop. */
   public void callFailed() {}
 
-  /**
-   * Counts events that this peer has missed, or with none that many wait for it; on the home loop.
-   */
+  /** Counts events that this peer has missed; 0 only marks it as slow. On the home loop. */
   public void missed(int events) {}
 
   /** Ends the session because its link has failed to send a message; on the home loop. */
   protected void sendFailed() {}
 
-  /** Takes back a message that could not be sent; on the home loop. */
+  /** Handles a message that could not be sent; on the home loop. */
   protected abstract void undelivered(Message message, SendResult result);
 }

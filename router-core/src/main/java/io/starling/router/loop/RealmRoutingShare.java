@@ -33,7 +33,6 @@ public final class RealmRoutingShare {
   private long used;
   private long unreported;
 
-  /** Creates a share that uses nothing. */
   public RealmRoutingShare(RoutingShare share, Totals reported, RemoteRouteMemory remote) {
     this.remote = remote;
     this.share = share;
@@ -49,7 +48,7 @@ public final class RealmRoutingShare {
     return takeWithin(bytes, ofSession, isCall, 0);
   }
 
-  /** Like {@link #take}, but only for a user whom another user has left no room. */
+  /** Like {@link #take}, but from the reserve for users whom another user has crowded out. */
   public boolean takeFromReserve(String user, long bytes, long ofSession, boolean isCall) {
     return reported.byUser.mayExceedLimit(user, bytes) && takeWithin(bytes, ofSession, isCall, 1);
   }
@@ -76,7 +75,6 @@ public final class RealmRoutingShare {
     return isTaken;
   }
 
-  /** Gives memory back. */
   public void giveBack(long bytes) {
     share.giveBack(bytes);
     add(-bytes);

@@ -1,15 +1,14 @@
 package io.starling.router.loop;
 
 /**
- * When the latest rounds of a loop ended: then everything that the messages of a round have made
- * for clients has left. So a slow round is told from a slow client, for one reading of the clock a
- * round.
+ * The end times of a loop's recent rounds. A round ends when all its output has been written to the
+ * clients. This distinguishes a slow round from a slow client, for one clock reading per round.
  *
  * <p>Threads: belongs to the loop.
  */
 public final class Rounds {
 
-  /** A power of two. What takes longer does not depend on a round. */
+  /** A power of two. For anything that spans more rounds, a single round does not matter. */
   static final int KEPT = 512;
 
   private final long[] ends = new long[KEPT];
@@ -17,7 +16,7 @@ public final class Rounds {
 
   Rounds() {}
 
-  /** Returns the number of the round that has not ended. Numbers wrap. */
+  /** Returns the number of the current round. Numbers wrap. */
   public int present() {
     return present;
   }
@@ -31,7 +30,7 @@ public final class Rounds {
   /**
    * Returns when a round ended.
    *
-   * @param otherwise what is returned when that was long ago, or it has not ended
+   * @param otherwise the result if the round is too old, or has not ended
    */
   public long endOf(int round, long otherwise) {
     int since = present - round;

@@ -4,14 +4,14 @@ import io.starling.router.heap.NodeMemory;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory of a node for what clients have open: subscriptions, registrations and calls. Loops
- * take a portion of it at a time ({@link RoutingShare}).
+ * A node's memory for subscriptions, registrations and open calls. Loops reserve it in portions
+ * ({@link RoutingShare}).
  *
  * <p>Threads: safe for all.
  */
 public final class RoutingMemory {
 
-  /** What loops hold and do not use is together at most this part of it. */
+  /** The loops' unused reservations total at most an eighth of the size. */
   private static final int IDLE_PART = 8;
 
   private static final long PORTION_MAX = 256 << 10;
@@ -22,7 +22,7 @@ public final class RoutingMemory {
   private final AtomicLong free;
 
   /**
-   * Makes a memory of which nothing is taken.
+   * Creates a routing memory in a pool of its own.
    *
    * @param size in bytes
    * @param loops the number of loops that share it
@@ -39,17 +39,17 @@ public final class RoutingMemory {
     this.free = new AtomicLong(size);
   }
 
-  /** All there is, taken or not, in bytes. */
+  /** Returns the total size, in bytes. */
   long size() {
     return size;
   }
 
-  /** Returns what a loop takes at a time. */
+  /** Returns the bytes that a loop reserves at a time. */
   long portion() {
     return portion;
   }
 
-  /** Returns what loops can still take. */
+  /** Returns the bytes that loops can still reserve. */
   long free() {
     return Math.max(0, pool.limit() - taken());
   }
@@ -59,7 +59,7 @@ public final class RoutingMemory {
     return size - free.get();
   }
 
-  /** Takes all of it or nothing. */
+  /** Takes all of the bytes, or none. */
   boolean take(long bytes) {
     while (true) {
       long present = free.get();

@@ -1,12 +1,12 @@
 package io.starling.router.loop;
 
 /**
- * A loop's part of the {@link RoutingMemory}: what its sessions take comes out of it, and only when
- * it is used up the memory that all share is touched.
+ * A loop's reservation of the {@link RoutingMemory}. Its sessions take from it, so the shared
+ * counter is touched only when the reservation is used up.
  *
- * <p>A session gets at most half of what others leave. So however many sessions take what they can,
- * there is something for the next one. Subscriptions and registrations leave a reserve for calls.
- * {@link RealmRoutingShare} adds the limits of a realm.
+ * <p>A session gets at most half of what the others leave, so there is always memory for the next
+ * session. Subscriptions and registrations leave a reserve for calls. {@link RealmRoutingShare}
+ * adds the limits of a realm.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -21,7 +21,7 @@ public final class RoutingShare {
     this.all = all;
   }
 
-  /** Returns all that the node has, in bytes. */
+  /** Returns the size of the node's routing memory, in bytes. */
   public long size() {
     return all.size();
   }
@@ -29,14 +29,14 @@ public final class RoutingShare {
   /**
    * Takes memory for a call.
    *
-   * @param has what the session has taken already
-   * @return whether it was there for this session
+   * @param has the bytes that the session already holds
+   * @return false if the session's share has no room
    */
   public boolean takeForCall(long bytes, long has) {
     return take(bytes, has, 0);
   }
 
-  /** Takes memory for a subscription or registration, as {@link #takeForCall}. */
+  /** Like {@link #takeForCall}, for a subscription or registration. */
   public boolean takeForLong(long bytes, long has) {
     // If one realm's calls have used the reserve, other realms can still subscribe.
     return take(bytes, has, Math.min(all.size() / CALLS_PART, available() / 2));
@@ -52,7 +52,7 @@ public final class RoutingShare {
   }
 
   private boolean take(long bytes, long has, long reserve) {
-    // Half of what others leave, has + left, is what it may have then, has + bytes.
+    // Equivalent to: has + bytes > (has + available - reserve) / 2.
     if (has + 2 * bytes > available() - reserve) {
       return false;
     }
@@ -71,7 +71,6 @@ public final class RoutingShare {
     return true;
   }
 
-  /** Gives memory back. */
   public void giveBack(long bytes) {
     free += bytes;
     long portion = all.portion();

@@ -3,13 +3,13 @@ package io.starling.router.loop;
 import java.util.random.RandomGenerator;
 
 /**
- * What a session id tells, so that it leads to its session without a table that all share:
+ * A session id encodes its node and loop, so that no shared table is needed to find it:
  *
  * <pre>
  *   id - 1 =  | 35 random bits | 12 bits: the node's tag | 6 bits: the loop |
  * </pre>
  *
- * <p>Where a node is alone the tag's bits are random as well.
+ * <p>Without a cluster, the tag's bits are random too.
  */
 public final class SessionIds {
 
@@ -22,17 +22,17 @@ public final class SessionIds {
   private SessionIds() {}
 
   /**
-   * Draws the id of a session.
+   * Generates a session id.
    *
-   * @param tag the node's tag, -1 when it has none
-   * @param loop the number of the session's loop
+   * @param tag the node's tag, or -1 if it has none
+   * @param loop the index of the session's loop
    */
   static long draw(RandomGenerator random, int tag, int loop) {
     long bits = (random.nextLong() & ALL & ~LOOPS) | loop;
     return 1 + (tag < 0 ? bits : (bits & ~(TAGS << LOOP_BITS)) | ((long) tag << LOOP_BITS));
   }
 
-  /** Returns the number of the loop that an id leads to; a node need not have so many. */
+  /** Returns the loop index in an id. This node may not have such a loop. */
   public static int loopOf(long session) {
     return (int) ((session - 1) & LOOPS);
   }
@@ -42,7 +42,7 @@ public final class SessionIds {
     return (session - 1) >>> (LOOP_BITS + TAG_BITS);
   }
 
-  /** Returns the tag of the node that an id leads to. */
+  /** Returns the node tag in an id. */
   public static int tagOf(long session) {
     return (int) (((session - 1) >>> LOOP_BITS) & TAGS);
   }

@@ -7,8 +7,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Keeps one fault from logging a line for each of many subjects. The first lines of a kind in each
- * minute keep their level. The others are logged for debugging only, and one line counts them.
+ * Keeps one failure from logging a line for each of many subjects. The first lines of a kind in
+ * each minute keep their level. The others are logged at debug level, and one line counts them.
  *
  * <p>Threads: safe for all.
  */
@@ -22,7 +22,6 @@ public final class SimilarLines {
   private final Map<String, Integer> counts = new TreeMap<>();
   private int ticks;
 
-  /** Creates one that has counted no lines. */
   public SimilarLines() {}
 
   /** Counts a line, and returns the level to log it at. The kind must not contain a subject. */

@@ -4,14 +4,14 @@ import io.starling.router.port.RemoteRoutes;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Gives out stamps that tell, on all nodes alike, which of two things came later:
+ * A hybrid logical clock, whose stamps have the same order on all nodes:
  *
  * <pre>
  *   | milliseconds since 1970 | 9 bits: a count within them | 12 bits: the node's tag |
  * </pre>
  *
- * <p>A stamp is greater than all that were given or {@linkplain #seen seen} before, whatever the
- * clocks of the nodes say. So whoever reacts to something gets a greater stamp than that has.
+ * <p>A stamp is greater than all that were issued or {@linkplain #seen seen} before, regardless of
+ * clock skew. So an effect always has a greater stamp than its cause.
  *
  * <p>Threads: safe for all.
  */
@@ -24,9 +24,9 @@ public final class Stamps {
   private final AtomicLong last = new AtomicLong();
 
   /**
-   * Begins with the present time.
+   * Creates a clock.
    *
-   * @param nodes knows the tag of this node
+   * @param nodes supplies this node's tag
    */
   public Stamps(RemoteRoutes nodes) {
     this.nodes = nodes;
@@ -51,17 +51,17 @@ public final class Stamps {
     return stamp;
   }
 
-  /** Takes up a stamp of another node. */
+  /** Advances the clock to another node's stamp. */
   public void seen(long stamp) {
     last.accumulateAndGet(stamp, Math::max);
   }
 
-  /** Returns whether other nodes may compare with theirs. */
+  /** Returns whether this node is in a cluster, where stamps are compared across nodes. */
   public boolean areShared() {
     return nodes.tag() >= 0;
   }
 
-  /** Returns a stamp that no event has which came later. */
+  /** Returns the greatest stamp before a time. */
   public static long before(long unixMillis) {
     return (unixMillis << TIME_SHIFT) - 1;
   }

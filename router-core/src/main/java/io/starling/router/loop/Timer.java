@@ -1,23 +1,22 @@
 package io.starling.router.loop;
 
 /**
- * Something that expires: extend it by the object that waits, so that a timer costs no object of
- * its own. A timer is in at most one {@link TimerWheel} at a time, which keeps its state here.
+ * The base class of an object with a timeout, so that a timer needs no extra allocation. A timer is
+ * in at most one {@link TimerWheel} at a time, which keeps its state here.
  *
  * <p>Threads: belongs to the thread of its wheel.
  */
 public abstract class Timer {
 
-  /** The place of a timer that is in no wheel. */
+  /** The slot of an unscheduled timer. */
   static final int NOWHERE = -1;
 
-  // Neighbours in the circular list of a place: the timer itself when it is alone or nowhere.
+  // Links in a slot's circular list. They point to this timer if it is alone or unscheduled.
   Timer next = this;
   Timer prev = this;
   long deadline;
   int place = NOWHERE;
 
-  /** Makes a timer that is not scheduled. */
   protected Timer() {}
 
   /**
@@ -28,7 +27,6 @@ public abstract class Timer {
    */
   public abstract void expired(long nowNanos);
 
-  /** Returns whether the timer waits in a wheel. */
   public final boolean isScheduled() {
     return place != NOWHERE;
   }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #schedule} and {@link #cancel} take constant time and allocate nothing. {@link
  * #advance} costs a constant amount per timer that is due, plus at most eight moves per timer over
- * its whole life; a jump in time costs nothing for the ticks that it skips. A timer never fires
- * early and, given that {@code advance} is called often enough, less than one tick late.
+ * its whole life; a jump in time costs nothing for the skipped ticks. A timer never fires early. It
+ * fires less than one tick late if {@code advance} is called often enough.
  *
  * <pre>{@code
  * wheel.schedule(timer, now + timeoutNanos);
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The wheel has no clock: times are arguments on the scale of {@link System#nanoTime()}, whose
- * values may be negative and wrap, so only their differences count. They must not go back and must
- * stay within 100 years of each other.
+ * values may be negative and wrap, so only differences matter. They must be monotonic and stay
+ * within 100 years of each other.
  *
  * <p>Threads: belongs to one thread. {@link Timer#expired} may schedule and cancel timers.
  */
@@ -35,9 +35,9 @@ public final class TimerWheel {
 
   private static final long TICK_NANOS_MIN = 1_000;
 
-  // Level n has 64 slots of 64^n ticks each. A timer is in the lowest level whose slots tell its
-  // tick from the current one, and in the slot named by the tick's digit there: all occupied slots
-  // lie ahead of the current digit, and nothing of a level precedes what is in the level below.
+  // Level n has 64 slots of 64^n ticks each. A timer's level is the highest base-64 digit in which
+  // its tick differs from the current one, and its slot is that digit. So all occupied slots lie
+  // ahead of the current digit, and a lower level's timers are always due first.
   private static final int DIGIT_BITS = 6;
   private static final int SLOTS = 1 << DIGIT_BITS;
   private static final int LEVELS = 9;
@@ -47,7 +47,7 @@ public final class TimerWheel {
   /** Firing a timer takes about as long as this many moves. */
   private static final int MOVES_PER_FIRING = 16;
 
-  // The first timer may come before the first time: then the wheel begins this long before it.
+  // If a timer is scheduled before the first advance, the wheel's origin is this long before it.
   private static final long BEGIN_BEFORE_NANOS = 1L << 61;
 
   private final long tickNanos;
@@ -61,17 +61,17 @@ public final class TimerWheel {
   // The slot of the current tick, while it is being emptied. No timer is ever added to it.
   private int moving = Timer.NOWHERE;
   private int size;
-  // Who drives the wheel rests until this time, and is woken for timers before it.
+  // The driver sleeps until this time, and is woken for an earlier timer.
   private long restsUntilNanos;
   private @Nullable Runnable wakeup;
 
-  /** Makes an empty wheel with ticks of 10 ms. */
+  /** Creates a wheel with ticks of 10 ms. */
   public TimerWheel() {
     this(DEFAULT_TICK_NANOS);
   }
 
   /**
-   * Makes an empty wheel.
+   * Creates a wheel.
    *
    * @param tickNanos the length of a tick in nanoseconds, at least 1000
    */
@@ -88,11 +88,11 @@ public final class TimerWheel {
   }
 
   /**
-   * Schedules a timer, or moves it when it is scheduled already. A deadline that has passed fires
-   * at the next {@link #advance}; from inside {@link Timer#expired} that is not the running one.
+   * Schedules or reschedules a timer. A past deadline fires at the next {@link #advance}, not
+   * during the current one if this is called from {@link Timer#expired}.
    *
-   * @param deadlineNanos when to fire, as a time and not as a delay. For "never" do not schedule
-   *     the timer: a deadline more than 100 years ahead may wrap into the past
+   * @param deadlineNanos an absolute time, not a delay. For "never", do not schedule the timer: a
+   *     deadline more than 100 years ahead may wrap into the past
    */
   public void schedule(Timer timer, long deadlineNanos) {
     cancel(timer);
@@ -111,17 +111,16 @@ public final class TimerWheel {
   }
 
   /**
-   * Says that nobody calls {@link #advance} before a time, unless a timer is scheduled that is due
-   * earlier.
+   * Declares that the driver will not call {@link #advance} before a time, unless it is woken.
    *
-   * @param earlier is called for the first such timer, once
+   * @param earlier called once, when the first timer with an earlier deadline is scheduled
    */
   public void rest(long untilNanos, Runnable earlier) {
     restsUntilNanos = untilNanos;
     wakeup = earlier;
   }
 
-  /** Takes a timer out of the wheel; nothing happens when it is not scheduled. */
+  /** Cancels a timer, if it is scheduled. */
   public void cancel(Timer timer) {
     assert threadCheck.getAsBoolean();
     if (timer.isScheduled()) {
@@ -131,9 +130,9 @@ public final class TimerWheel {
   }
 
   /**
-   * Fires all timers whose tick has ended, by tick and within a tick in the order of scheduling;
-   * those scheduled meanwhile for a tick that is still to come but has ended too are among them.
-   * When a timer throws, the others fire at the next call.
+   * Fires all timers whose tick has ended, ordered by tick and then by scheduling. That includes
+   * timers scheduled during this call for a later tick that has also ended. If a timer throws, the
+   * rest fire at the next call.
    */
   public void advance(long nowNanos) {
     advance(nowNanos, Long.MAX_VALUE);
@@ -178,10 +177,9 @@ public final class TimerWheel {
   }
 
   /**
-   * Returns how many nanoseconds from now {@link #advance} has nothing to do: 0 when something is
-   * due, {@link #NONE} when there is no timer. It is never more than a tick too long, but it may be
-   * too short for a timer that is far away: {@code advance} then moves it nearer, and the next
-   * answer is better.
+   * Returns the nanoseconds until {@link #advance} has work: 0 if a timer is due, {@link #NONE} if
+   * there is no timer. The result is at most one tick too long. For a distant timer it can be too
+   * short: {@code advance} then moves the timer to a lower level, and the next result is better.
    */
   public long nextDeadline(long nowNanos) {
     if (size == 0) {
@@ -208,7 +206,7 @@ public final class TimerWheel {
     return Math.ceilDiv(deadlineNanos - beginNanos, tickNanos);
   }
 
-  /** Returns the place of a tick after the current one. */
+  /** Returns the slot of a tick after the current one. */
   private int placeOf(long tick) {
     int highestDifference = Long.SIZE - 1 - Long.numberOfLeadingZeros(tick ^ currentTick);
     int level = highestDifference / DIGIT_BITS;
@@ -216,7 +214,7 @@ public final class TimerWheel {
     return level * SLOTS + digit;
   }
 
-  /** Returns the first occupied place, or -1. */
+  /** Returns the first occupied slot, or -1. */
   private int nextPlace() {
     for (int level = 0; level < LEVELS; level++) {
       if (occupied[level] != 0) {
@@ -226,7 +224,7 @@ public final class TimerWheel {
     return -1;
   }
 
-  /** Returns the tick at which the first occupied place begins, or Long.MAX_VALUE. */
+  /** Returns the tick at which the first occupied slot begins, or Long.MAX_VALUE. */
   private long nextTick() {
     int place = nextPlace();
     if (place < 0) {
@@ -237,7 +235,7 @@ public final class TimerWheel {
     return higherDigits | (long) (place % SLOTS) << shift;
   }
 
-  /** Moves a timer to where it belongs now: nearer, or among those that fire. */
+  /** Moves a timer to a nearer slot, or to the firing list if it is due. */
   private void move(Timer timer) {
     unlink(timer);
     long tick = tickOf(timer.deadline);
@@ -258,7 +256,7 @@ public final class TimerWheel {
     head.prev = timer;
   }
 
-  @SuppressWarnings("ReferenceEquality") // Links lead to objects, whatever equals says of them.
+  @SuppressWarnings("ReferenceEquality") // List links are compared by identity.
   private void unlink(Timer timer) {
     int place = timer.place;
     Timer next = timer.next;

@@ -6,8 +6,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Tells which time of day a time of the loops is. The loops' time only ever goes on; the shell says
- * what it means, and may say so again when the machine's clock was set.
+ * Converts the loops' monotonic time to wall-clock time. The node sets the offset, and can set it
+ * again when the system clock is adjusted.
  *
  * <p>Threads: safe for all.
  */
@@ -22,7 +22,7 @@ public final class WallClock {
 
   private volatile Reading reading = new Reading(0, 0);
 
-  /** Makes a clock that was not set: all times are around 1970. */
+  /** Creates an unset clock, whose times are around 1970. */
   public WallClock() {}
 
   /**
@@ -35,13 +35,13 @@ public final class WallClock {
     reading = new Reading(unixMillis, nanos);
   }
 
-  /** Returns the milliseconds since 1970 in UTC at a time of the loops. */
+  /** Converts a loop time to milliseconds since 1970, in UTC. */
   public long unixMillis(long nanos) {
     Reading last = reading;
     return last.unixMillis + (nanos - last.nanos) / NANOS_PER_MILLI;
   }
 
-  /** Returns a time as the text of ISO 8601 in UTC, with milliseconds. */
+  /** Formats a time as ISO 8601 in UTC, with milliseconds. */
   public static String text(long unixMillis) {
     return TEXT.format(Instant.ofEpochMilli(unixMillis));
   }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface Work {
 
   /**
-   * Whom work is done for.
+   * The realm and session that work is done for.
    *
    * @param session the session that caused it, or 0 if that is unknown
    */
