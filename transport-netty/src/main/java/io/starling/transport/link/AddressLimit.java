@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Counts something per client address, and says when there is too much of it.
+ * Limits the number of connections or HTTP transports per client address.
  *
  * <p>Threads: safe for all.
  */
@@ -14,14 +14,14 @@ public final class AddressLimit {
   private final boolean loopbackFree;
   private volatile int max;
 
-  /** Bounded by what is counted: an address without any has no entry. */
+  /** Stays bounded, because an address is removed when its count reaches zero. */
   private final ConcurrentMap<InetAddress, Integer> counts = new ConcurrentHashMap<>();
 
   /**
-   * Makes a limit.
+   * Creates a limit.
    *
-   * @param max the most that an address may have; zero for no limit
-   * @param loopbackFree whether addresses of this host are not limited
+   * @param max the maximum per address; zero for no limit
+   * @param loopbackFree whether loopback addresses are exempt
    */
   public AddressLimit(int max, boolean loopbackFree) {
     this.loopbackFree = loopbackFree;
@@ -34,9 +34,9 @@ public final class AddressLimit {
   }
 
   /**
-   * Counts one more of an address, whose end {@link #leave} has to follow.
+   * Increments an address's count. {@link #leave} must follow, even above the limit.
    *
-   * @return whether it is within the limit
+   * @return whether the count is within the limit
    */
   public boolean enter(InetAddress address) {
     return enterAndGetExcess(address) == 0;
@@ -48,7 +48,7 @@ public final class AddressLimit {
     return loopbackFree && address.isLoopbackAddress() ? 0 : Math.max(0, count - max);
   }
 
-  /** Counts one of an address less. */
+  /** Decrements an address's count. */
   public void leave(InetAddress address) {
     counts.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
   }

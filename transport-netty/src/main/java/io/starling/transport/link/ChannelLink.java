@@ -37,16 +37,16 @@ import org.slf4j.LoggerFactory;
  *       +---refused, timeout----+------------- connection lost ----------+------------+
  * </pre>
  *
- * <p>In OPEN what is read goes to the router. In CLOSING it is discarded: what is queued is still
- * written, then the sending direction is shut and the client is given a little time to close its
- * own. Closing at once would reset the connection when unread octets wait, and the client would
- * lose the ABORT that says why.
+ * <p>In OPEN, input goes to the router. In CLOSING, input is discarded and queued output is still
+ * written. The link then shuts down its sending direction, and briefly waits for the client to
+ * close. Closing at once with unread input would reset the connection, and the client would lose
+ * the ABORT with the reason.
  *
- * <p>An idle connection holds no buffer, in neither direction.
+ * <p>An idle connection holds no buffer in either direction.
  *
  * <p>Threads: confined to its loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 abstract class ChannelLink extends ChannelInboundHandlerAdapter
     implements Flushable, SlowReceivers.Receiver {
 
@@ -73,8 +73,8 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   private boolean hasWriteFailed;
 
   /**
-   * Closing has begun, and nothing is left to tell the client. A node that stops has very many such
-   * links, which it closes without taking leave of each.
+   * Whether closing has begun and nothing is left to send. The channel then closes without a
+   * handshake, because a stopping node has very many such links.
    */
   private boolean isDone;
 
@@ -91,7 +91,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     return state == State.OPEN || state == State.HANDSHAKE;
   }
 
-  /** The transport is established: the router learns of the connection. */
+  /** Opens the link, and registers the connection with the router. */
   final void establish(Link link, Origin origin) {
     state = State.OPEN;
     Disconnects.pace(channel);
@@ -115,12 +115,12 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   /** Starts or stops reading, as the link's state requires. */
   abstract void setReading();
 
-  /** Returns the router's end, as long as messages are given to it. */
+  /** Returns the router's connection while the link is open, and otherwise null. */
   final @Nullable Connection openConnection() {
     return isOpen() ? connection : null;
   }
 
-  /** Returns whether messages are given to the router: not any more after an ABORT or a close. */
+  /** Returns whether messages reach the router. False after an ABORT or a close. */
   final boolean isOpen() {
     return state == State.OPEN && !aborted;
   }
@@ -129,7 +129,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     return state;
   }
 
-  /** Returns the router's end, from when the transport is established until it is closed. */
+  /** Returns the router's connection; null before it is established and after it has closed. */
   final @Nullable Connection connection() {
     return connection;
   }
@@ -187,7 +187,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** The batch is about to be handed over: a subclass finishes what it holds open in it. */
+  /** Lets a subclass finish an open frame before the batch is passed to Netty. */
   void beforeHanding(ByteBuf out) {}
 
   @Override
@@ -238,9 +238,9 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   /** Called when the network has taken most of what was queued. */
   void writable() {}
 
-  // The end.
+  // Closing.
 
-  /** Appends what tells the client that this connection ends, if its framing has such a thing. */
+  /** Appends the framing's close message, if it has one. */
   abstract void appendGoodbye(CloseCause cause);
 
   /** See {@link Link}. */
@@ -274,8 +274,8 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * The client broke the framing, or said goodbye in its terms: the router loses the connection
-   * now, and what is queued is written before it closes.
+   * Closes after a framing violation or the client's close frame. The router sees the disconnect
+   * now, and queued output is still written.
    */
   final void end() {
     if (isUnclosed() && !deferEnd()) {
@@ -310,19 +310,19 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     setReading();
   }
 
-  /** Octets that wait to be written by a channel that has no queue of its own. */
+  /** Returns the queued bytes of an HTTP/2 stream, which has no outbound buffer of its own. */
   final long queuedElsewhere() {
     return channel instanceof Http2StreamChannel stream ? Http2Streams.queuedBytes(stream) : 0;
   }
 
-  /** All has been written. */
+  /** Called when all output has been written. */
   private void shutOutput() {
     if (channel.isActive()) {
       endOutput();
     }
   }
 
-  /** Tells the client that nothing more follows. */
+  /** Shuts down the sending direction. */
   void endOutput() {
     if (channel instanceof Http2StreamChannel stream) {
       Http2Streams.end(stream);
@@ -347,7 +347,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     return false;
   }
 
-  /** Cuts the connection. */
+  /** Closes the connection at once, and counts the reason. */
   final void cut(TransportCounter counter) {
     if (state == State.CLOSED) {
       return;
@@ -424,16 +424,16 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** Called when something went wrong that should not: only this connection ends. */
+  /** Handles a bug by closing only this connection. */
   @Override
   public final void failed(Throwable bug) {
     log.atError().setCause(bug).log("a connection failed and is closed");
     cut(TransportCounter.INTERNAL_ERRORS);
   }
 
-  // Time.
+  // Timers.
 
-  /** Schedules {@link #expired} after a delay, instead of an earlier request. */
+  /** Schedules {@link #expired} after a delay, and replaces any earlier deadline. */
   final void schedule(Duration delay) {
     schedule(delay, System.nanoTime());
   }

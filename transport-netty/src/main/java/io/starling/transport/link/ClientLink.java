@@ -46,9 +46,9 @@ abstract class ClientLink extends ReadingLink implements Link {
   }
 
   /**
-   * Gives one message to the router.
+   * Parses one message and passes it to the router.
    *
-   * @param in a buffer that outlives the call, where the message is from start to end
+   * @param in holds the message from {@code start} to {@code end}, and outlives the call
    */
   void deliver(ByteBuf in, int start, int end) {
     Serializer reader = serializer;
@@ -113,7 +113,9 @@ abstract class ClientLink extends ReadingLink implements Link {
     }
   }
 
-  /** A message was framed well but is none: the router says why, and closes if it has to. */
+  /**
+   * Handles a valid frame with an invalid message. The router reports it, and may close the link.
+   */
   void undecodable(Connection client, ProtocolViolation violation, ByteBuf in, int start, int end) {
     loop.core().violated(client, violation, System.nanoTime());
   }
@@ -122,17 +124,15 @@ abstract class ClientLink extends ReadingLink implements Link {
    * Appends a message with its frame.
    *
    * @param effort applies if the link compresses
-   * @return the end of a long message, which follows without being copied; null when all is there
+   * @return the tail of a large message, to be sent without copying; null if all was appended
    */
   abstract @Nullable ByteBuf encode(
       Serializer writer, Message message, ByteBuf out, int payloadHint, Deflate.Effort effort);
 
-  /**
-   * Returns the number of octets that a frame has around its message, given the whole frame's size.
-   */
+  /** Returns the framing overhead of a frame of this total size, in bytes. */
   abstract int overhead(int frameSize);
 
-  /** Returns the longest message that the client takes. */
+  /** Returns the maximum message size that the client accepts. */
   abstract int peerMax();
 
   /**
@@ -179,10 +179,10 @@ abstract class ClientLink extends ReadingLink implements Link {
     return result;
   }
 
-  /** A message is about to be appended: a subclass may begin what several of them share. */
+  /** Called before a message is appended, so that a subclass can begin a batch frame. */
   void beforeMessage(ByteBuf out) {}
 
-  /** Returns what goes in front of a shared message that is sent in a buffer of its own. */
+  /** Returns the header to send before a shared message that has its own buffer, or null. */
   @Nullable ByteBuf headOf(int size) {
     return null;
   }

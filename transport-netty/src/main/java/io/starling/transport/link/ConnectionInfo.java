@@ -11,19 +11,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that has arrived at a listener and is about to say which framing and serializer it
- * speaks.
+ * What a listener knows about a client before the framing and serializer are negotiated.
  *
  * @param listener the listener's name
  * @param realms the realms that the listener admits, empty for all
- * @param formats the serializers that the listener takes
+ * @param formats the serializers that the listener accepts
  * @param address the client's address after trusted proxies, null for Unix sockets
  * @param secure whether the transport is encrypted
  * @param certificate the subject of the client's verified TLS certificate, or null
- * @param bindings what ties logins to the connection
- * @param tooMany whether it is to be refused, since there are too many from its address
+ * @param bindings the TLS channel bindings
+ * @param tooMany whether it must be refused because of the per-address limit
  * @param stranger as in {@link Origin}
- * @param isByHttps whether the client has called by {@code https}, here or at a trusted proxy
+ * @param isByHttps whether the client used {@code https}, here or at a trusted proxy
  * @param cookies as in {@link Origin}
  * @param isHiddenByProxy as in {@link Origin}
  * @param chain the addresses of the client and of the trusted proxies after it; empty unless the
@@ -44,7 +43,7 @@ public record ConnectionInfo(
     boolean isHiddenByProxy,
     List<String> chain) {
 
-  /** A client that is no web page of a stranger. */
+  /** Describes a client that is not a foreign web page. */
   public ConnectionInfo(
       String listener,
       Set<String> realms,
@@ -70,22 +69,22 @@ public record ConnectionInfo(
         List.of());
   }
 
-  /** Returns the same client, which is the script of a web page. */
+  /** Returns a copy that is marked as coming from a foreign web page. */
   public ConnectionInfo ofStranger(String page) {
     return with(page, isByHttps, isHiddenByProxy, chain);
   }
 
   /**
-   * Returns the same client, whose request has come from a trusted proxy.
+   * Returns a copy for a request that a trusted proxy has forwarded.
    *
-   * @param scheme by which the client has called; empty if the proxy does not say
+   * @param scheme the scheme that the client used; empty if the proxy does not report it
    */
   public ConnectionInfo byTrustedProxy(List<String> addresses, String scheme) {
     boolean byHttps = scheme.isEmpty() ? isByHttps : scheme.equalsIgnoreCase("https");
     return with(stranger, byHttps, isHiddenByProxy, addresses);
   }
 
-  /** Returns the same client, whose address is probably only that of its proxy. */
+  /** Returns a copy that marks the address as probably a proxy's. */
   public ConnectionInfo hiddenByProxy() {
     return with(stranger, isByHttps, true, chain);
   }
@@ -126,12 +125,12 @@ public record ConnectionInfo(
         chain);
   }
 
-  /** Returns the client's address as such; null for Unix sockets. */
+  /** Returns the parsed address; null for Unix sockets. */
   public @Nullable InetAddress inetAddress() {
     return address == null ? null : InetAddress.ofLiteral(address);
   }
 
-  /** Returns where it comes from, for the router. */
+  /** Converts this to the router's {@code Origin}. */
   public Origin origin(String transport, Map<String, String> headers) {
     return new Origin(
         listener,
@@ -147,7 +146,7 @@ public record ConnectionInfo(
         isHiddenByProxy);
   }
 
-  /** Returns the origin of a client whose messages may come by more than one connection. */
+  /** Returns an origin without channel bindings, for a client that uses several connections. */
   Origin unboundOrigin(String transport, Map<String, String> headers) {
     return new Origin(
         listener,

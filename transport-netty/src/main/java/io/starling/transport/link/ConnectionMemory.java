@@ -103,7 +103,7 @@ public final class ConnectionMemory {
     return target() / ledgers.size();
   }
 
-  /** Returns whether a loop that holds so many bytes has to close a connection. */
+  /** Returns whether a loop that holds this many bytes must close a connection. */
   boolean isTooMuch(long ofLoop) {
     return connections.used() > target() && ofLoop > targetPerLoop();
   }

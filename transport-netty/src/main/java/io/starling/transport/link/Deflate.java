@@ -9,13 +9,12 @@ import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compresses and inflates WebSocket messages, each for itself (RFC 7692).
+ * Compresses and inflates WebSocket messages independently of each other (RFC 7692).
  *
- * <p>Starling never carries its window over to the next message, whether or not that was agreed
- * upon: a client that keeps its own just finds nothing that refers to it. So one compressor serves
- * all connections of a loop, where context take-over would cost 260 KiB per connection, and a
- * compressed event can be shared by its receivers. One inflater serves all clients that begin anew
- * with each message; those that do not have their own.
+ * <p>The router never uses context takeover, even if it was negotiated, which is harmless for
+ * clients. One compressor therefore serves all connections of a loop, instead of 260 KiB per
+ * connection, and receivers can share a compressed event. One inflater serves all clients without
+ * context takeover. The others each have their own.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -41,10 +40,10 @@ final class Deflate {
   private @Nullable MessageInflater inflater;
 
   /**
-   * Inflates a message that refers to no earlier one into a new buffer.
+   * Inflates a self-contained message into a new buffer.
    *
-   * @param messageMax the most octets that it may have then
-   * @throws InflateException when it is too long or not compressed data
+   * @param messageMax the maximum inflated size, in bytes
+   * @throws InflateException if it is too long or corrupt
    */
   ByteBuf inflate(ByteBufAllocator allocator, ByteBuf in, int start, int end, int messageMax)
       throws InflateException {

@@ -23,38 +23,35 @@ import org.jspecify.annotations.Nullable;
  *   data: [36,5512315355,4429313566,{},["a"]]
  * </pre>
  *
- * <p>A client whose stream breaks opens another, which takes the place of the first. It goes on
- * behind the event that the client names as its last one, for which the latest events are kept when
- * they have been sent; when it names none, with what has not been sent. A client that names an
- * event behind which one is gone has lost messages, and its session ends.
+ * <p>If the stream breaks, the client opens another, which replaces it. The new stream resumes
+ * after the client's last event id, from a buffer of recently sent events. Without an id, it starts
+ * with the unsent events. If a needed event has left the buffer, the session ends.
  *
  * <p>Threads: as {@link HttpLink}.
  */
 public final class EventStreamLink extends HttpLink {
 
-  /** A request that is answered with a stream, unless it is refused. */
+  /** A request for the event stream. */
   public interface Listener extends Request {
 
-    /** Events behind the last one that it names are gone. */
+    /** Responds that events after the client's last one are no longer available. */
     void lost();
 
-    /** Begins the stream. */
     void begin();
 
-    /** Carries events to the client. */
+    /** Sends events to the client. */
     void events(ByteBuf events, Delivery delivery);
 
-    /** Ends the stream. */
     void end();
 
-    /** Breaks the connection off. */
+    /** Aborts the connection. */
     void cut();
   }
 
-  /** No event was named. */
+  /** The client has sent no last event id. */
   public static final long NONE = -1;
 
-  /** More than this is not handed to the network before some of it has left. */
+  /** Sending pauses while this many bytes are in flight. */
   private static final long WINDOW = 64 << 10;
 
   private static final ByteProcessor NO_LINE_END = b -> b != '\n' && b != '\r';
@@ -77,11 +74,11 @@ public final class EventStreamLink extends HttpLink {
   private boolean progress;
 
   /**
-   * Makes the link of a transport that is being opened; {@link #begin} follows.
+   * Creates the link of a new transport. Call {@link #begin} next.
    *
-   * @param keepAlive how long a stream may be silent before it carries a comment
-   * @param idleTimeout how long the client may be without a stream
-   * @param replayBytes how many octets of events are kept when they have been sent
+   * @param keepAlive the idle time after which a comment is sent
+   * @param idleTimeout how long the client may have no open stream
+   * @param replayBytes the bytes of sent events that are kept for replay
    * @param forget called once when the transport has ended
    */
   public EventStreamLink(
@@ -133,12 +130,12 @@ public final class EventStreamLink extends HttpLink {
     progress = true;
     schedule(keepAlive);
     request.begin();
-    // The id makes a client that loses the stream now say where it was.
+    // The id lets a client resume even if the stream breaks before the first event.
     write(request, Unpooled.wrappedBuffer(ascii("retry: 1000\nid: " + lastSent + "\n\n")));
     fetch();
   }
 
-  /** Makes what was sent behind an event pending again; false when it is gone. */
+  /** Requeues the events that were sent after this id. Returns false if they are not all kept. */
   private boolean rewind(long after) {
     if (after == NONE) {
       return true;
@@ -164,7 +161,7 @@ public final class EventStreamLink extends HttpLink {
     }
   }
 
-  /** A line end in JSON that is valid can only be white space, and must not end the event. */
+  /** In valid JSON, a line break is only white space. It is replaced, or it would end the event. */
   @Override
   ByteBuf framed(ByteBuf message) {
     byte[] id = ascii("id: " + ++lastQueued);
@@ -201,7 +198,7 @@ public final class EventStreamLink extends HttpLink {
     }
   }
 
-  /** Takes pending events of about a window's size. */
+  /** Takes about one window of pending events. */
   private ByteBuf taken() {
     CompositeByteBuf events = loop.allocator().compositeDirectBuffer(Math.max(2, pending()));
     for (ByteBuf event = poll(); event != null; event = room(events) ? poll() : null) {
@@ -233,7 +230,7 @@ public final class EventStreamLink extends HttpLink {
     present.events(events, fate -> atHome(() -> written(present, cost, fate), () -> {}));
   }
 
-  /** What was lost is kept, and sent again when the client says that it does not have it. */
+  /** Lost events stay in the replay buffer, and are resent when the client asks for them. */
   private void written(Listener to, long cost, Fate fate) {
     arrived(cost);
     if (fate == Fate.SENT) {
@@ -241,11 +238,11 @@ public final class EventStreamLink extends HttpLink {
     } else {
       abandoned(to);
     }
-    // Also for a stream that has taken the place of the one that was full.
+    // Also resumes a stream that has replaced this one.
     fetch();
   }
 
-  /** Says that the stream is alive, or breaks one off that its client does not read. */
+  /** Sends a keep-alive, or aborts a stream that the client is not reading. */
   @Override
   void silent() {
     Listener present = listener;

@@ -1,16 +1,15 @@
 package io.starling.transport.link;
 
 /**
- * Something that collects output during a round of an event loop, to write it at once when the
- * round ends.
+ * Collects output during a round of an event loop, and writes it all when the round ends.
  *
- * <p>Threads: called on the loop that was asked by {@link NettyLoop#markDirty}.
+ * <p>Threads: called on the loop that it was passed to with {@link NettyLoop#markDirty}.
  */
 public interface Flushable {
 
   /** Writes all that was collected. */
   void flush();
 
-  /** Flushing has thrown: only this one ends. */
+  /** Called if {@code flush} has thrown. Only this link is closed. */
   void failed(Throwable bug);
 }

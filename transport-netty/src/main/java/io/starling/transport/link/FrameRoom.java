@@ -5,19 +5,19 @@ import io.netty.channel.RecvByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the rest of a long frame read behind what has come of it, so that it is not moved there. It
- * takes the place of a channel's allocator, by which Netty goes only once, when a channel is new:
- * later, {@code SharedReceive} looks there in front of each read.
+ * Reads the rest of a long frame directly into the frame's buffer, which avoids a copy. It replaces
+ * the channel's allocator. Netty consults that only once per channel, but {@code SharedReceive}
+ * checks it before each read.
  *
  * <p>Threads: confined to the link's loop.
  */
-@SuppressWarnings("deprecation") // Netty's interface as it is.
+@SuppressWarnings("deprecation") // Netty's interface uses deprecated types.
 public final class FrameRoom implements RecvByteBufAllocator {
 
-  /** Less is read together with what follows: copying it costs less than another read. */
+  /** A shorter rest is read normally, because copying it costs less than another read. */
   static final int WORTHWHILE = 128 << 10;
 
-  /** As much as other connections read at a time. */
+  /** The same read size as for other connections. */
   private static final int READ_MAX = 64 << 10;
 
   private final RecvByteBufAllocator usual;
@@ -33,12 +33,14 @@ public final class FrameRoom implements RecvByteBufAllocator {
     return usual.newHandle();
   }
 
-  /** Returns an empty buffer for the next octets; null when they belong to no such frame. */
+  /** Returns an empty buffer for the next read, or null if no long frame is in progress. */
   public @Nullable ByteBuf next() {
     return link.frameRoom();
   }
 
-  /** Returns the room for so many octets of a frame behind those that are there. */
+  /**
+   * Returns a slice after a partial frame's content, or null if too little of the frame is left.
+   */
   static @Nullable ByteBuf behind(ByteBuf begun, int octets) {
     int room = Math.min(octets, begun.writableBytes());
     return room < WORTHWHILE
@@ -46,7 +48,7 @@ public final class FrameRoom implements RecvByteBufAllocator {
         : begun.retainedSlice(begun.writerIndex(), Math.min(room, READ_MAX)).clear();
   }
 
-  /** Moves octets behind those that are there of a frame, unless they were read to that place. */
+  /** Appends bytes to a partial frame, without copying if they were read in place. */
   static void append(ByteBuf begun, ByteBuf in, int octets) {
     if (octets <= begun.writableBytes() && isInPlace(begun, in)) {
       begun.writerIndex(begun.writerIndex() + octets);

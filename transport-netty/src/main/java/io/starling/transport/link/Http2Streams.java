@@ -16,7 +16,7 @@ import io.netty.util.ReferenceCountUtil;
  * <p>While reading is paused, the client's flow-control window is not replenished. Output counts as
  * queued until the client's window allows it and the network has taken it.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
 public final class Http2Streams {
 
   private Http2Streams() {}
@@ -37,7 +37,7 @@ public final class Http2Streams {
     stream.writeAndFlush(new DefaultHttp2DataFrame(true), stream.voidPromise());
   }
 
-  /** Frames of data on one side, octets on the other. */
+  /** Converts between DATA frames and plain bytes. */
   private static final class Octets extends ChannelDuplexHandler {
 
     private final NettyLoop loop;
@@ -46,9 +46,7 @@ public final class Http2Streams {
       this.loop = loop;
     }
 
-    /**
-     * A frame is copied: what is kept of a message must not hold a whole read of the connection.
-     */
+    /** Copies each frame, so that a partial message does not pin the connection's read buffer. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       try {
@@ -60,7 +58,7 @@ public final class Http2Streams {
                 loop.newBuffer(size).writeBytes(content, content.readerIndex(), size));
           }
           if (data.isEndStream()) {
-            // Ends what has not ended yet, as a closed connection would.
+            // Treats the end of the stream like a closed connection.
             context.close();
           }
         }

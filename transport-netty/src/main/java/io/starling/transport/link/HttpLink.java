@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client that sends its messages with HTTP requests, and receives them with others: the router's
- * {@link Link} without a channel of its own. How it receives is in the subclasses.
+ * The router's {@link Link} to a client that sends and receives with separate HTTP requests. It has
+ * no channel of its own. The subclasses implement receiving.
  *
  * <pre>
  *   OPEN --closed by the router--> CLOSING --all fetched, or nobody asks in time--> CLOSED
@@ -37,16 +37,16 @@ import org.slf4j.LoggerFactory;
  *     +----- /close, nobody asks in time, a message was lost -----------------------+
  * </pre>
  *
- * <p>In CLOSING the last messages, such as an ABORT, can still be fetched, and the client can still
- * say that it closes.
+ * <p>In CLOSING, the client can still fetch the last messages, such as an ABORT, and send a close
+ * request.
  *
- * <p>What is queued waits in buffers of its exact size until the client asks for it. It counts as
- * queued, too, while it is on its way.
+ * <p>Messages wait in buffers of their exact size until the client fetches them. Messages in flight
+ * still count as queued.
  *
- * <p>Threads: lives on the loop that it was opened on; requests come in on any loop and are handed
- * over. All methods that take a {@link Request} are safe for all threads, all others are confined.
+ * <p>Threads: confined to the loop that opened it. Methods that take a {@link Request} are safe for
+ * all threads, because requests arrive on any loop.
  */
-@SuppressWarnings("EnumOrdinal") // Any distinct kinds of shared frames will do.
+@SuppressWarnings("EnumOrdinal") // Kinds of shared frames only need to differ.
 public abstract class HttpLink extends Timer implements Link, SlowReceivers.Receiver {
 
   private static final Logger log = LoggerFactory.getLogger(HttpLink.class);
@@ -54,37 +54,36 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   /** Room for an envelope in front of a payload of known size. */
   private static final int ENVELOPE = 512;
 
-  /** What a queued message costs besides its octets, at least. */
+  /** The minimum overhead of a queued message, in bytes. */
   private static final int MESSAGE_COST = 128;
 
-  /** A request of the client; it is answered exactly once, from any thread. */
+  /** A client's request, which gets exactly one response, from any thread. */
   public interface Request {
 
-    /** It is done, and there is nothing to tell. */
+    /** Responds with success and no content. */
     void done();
 
-    /** It is wrong. */
+    /** Responds that the request is invalid. */
     void refused(String reason);
 
-    /** Called when there is no such transport any more. */
+    /** Responds that the transport no longer exists. */
     void gone();
   }
 
-  /** Learns what became of messages that were sent; called once, from any thread. */
+  /** Receives the outcome of sending messages. Called once, from any thread. */
   @FunctionalInterface
   public interface Delivery {
 
-    /** They have an end. */
     void ended(Fate fate);
   }
 
-  /** What became of messages that were sent. */
+  /** The outcome of sending messages. */
   public enum Fate {
     /** They were handed to the network. */
     SENT,
-    /** The client went before anything was written. */
+    /** The client disconnected before anything was written. */
     UNSENT,
-    /** The client went while they were written: nobody knows how much of them it has. */
+    /** The client disconnected during the write, and may have received any part. */
     LOST
   }
 
@@ -94,7 +93,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     CLOSED
   }
 
-  /** What came in while reading was paused; bounded, since each holds its HTTP connection up. */
+  /** A request that arrived while reading was paused. Bounded, as each blocks its connection. */
   private record Held(ByteBuf body, Request request) {
 
     void refuse() {
@@ -123,9 +122,9 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   private volatile boolean hasLoggedIn;
 
   /**
-   * Makes the link of a transport that is being opened; {@link #begin} follows.
+   * Creates the link of a new transport. Call {@link #begin} next.
    *
-   * @param idleTimeout how long the client may be without a request that receives
+   * @param idleTimeout how long the client may have no pending receive request
    * @param forget called once when the transport has ended
    */
   HttpLink(NettyLoop loop, Subprotocol protocol, Duration idleTimeout, Runnable forget) {
@@ -146,7 +145,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     account = opener.openTransport(this::end);
   }
 
-  /** Tells the router of the client; on the loop. */
+  /** Connects the client to the router; on the loop. */
   public final void begin(ConnectionInfo connectionInfo, Map<String, String> headers) {
     loop.counters().add(TransportCounter.HTTP_TRANSPORTS_OPENED);
     scheduleIdle();
@@ -159,9 +158,9 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   // Requests.
 
   /**
-   * The client sends a message or a batch.
+   * Handles a request with a message or a batch.
    *
-   * @param body one reference is taken over
+   * @param body ownership of one reference passes to this method
    */
   public final void send(ByteBuf body, Request request) {
     atHome(
@@ -172,7 +171,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
         });
   }
 
-  /** The client closes. */
+  /** Handles a close request. */
   public final void close(Request request) {
     atHome(
         () -> {
@@ -182,7 +181,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
         request::gone);
   }
 
-  /** The connection of a request that receives was lost. */
+  /** Called when the connection of a receive request is lost. */
   public final void abandon(Request request) {
     atHome(() -> abandoned(request), () -> {});
   }
@@ -211,7 +210,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     return hasLoggedIn;
   }
 
-  // Messages of the client.
+  // Input.
 
   private void take(Held arrived) {
     if (state == State.OPEN) {
@@ -260,7 +259,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     }
   }
 
-  /** Gives all messages of a request to the router; returns what is wrong with it, or null. */
+  /** Passes all messages of a request to the router. Returns an error message, or null. */
   private @Nullable String deliver(Connection client, ByteBuf body) {
     try {
       if (batching == null) {
@@ -286,7 +285,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     }
   }
 
-  /** Gives a message to the router; returns what was so wrong with it that the session ended. */
+  /** Passes a message to the router. Returns an error message if it ended the session, or null. */
   private @Nullable String deliver(Connection client, ByteBuf body, int start, int end) {
     loop.counters().add(TransportCounter.FRAMES_IN);
     body.setIndex(start, end);
@@ -306,9 +305,9 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     return null;
   }
 
-  // Messages for the client.
+  // Output.
 
-  /** Returns whether messages are exchanged: not any more after an ABORT or a close. */
+  /** Returns whether messages are exchanged. False after an ABORT or a close. */
   private boolean isOpen() {
     return state == State.OPEN && !aborted;
   }
@@ -318,12 +317,10 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     return state == State.OPEN || (state == State.CLOSING && !queue.isEmpty());
   }
 
-  /** Returns whether the transport has ended. */
   final boolean isClosed() {
     return state == State.CLOSED;
   }
 
-  /** Returns the protocol that is spoken. */
   final Subprotocol protocol() {
     return protocol;
   }
@@ -368,11 +365,11 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     if (batching == null) {
       return SharedKinds.bare(format);
     }
-    // The separator of text is each client's choice.
+    // Each client chooses the separator of text batches.
     return protocol.format().isText() ? SharedKinds.NONE : SharedKinds.batched(format);
   }
 
-  /** A shared frame is copied: who waits to be asked must not hold it for all. */
+  /** Copies a shared frame, so that a queue that is not polled does not pin it. */
   private ByteBuf shared(Message message, SharedFrames frames, int kind) {
     ByteBuf frame = frames.get(kind);
     if (frame == null) {
@@ -387,7 +384,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     return newBuffer(size).writeBytes(octets, octets.readerIndex(), size);
   }
 
-  /** Makes a buffer that has no room to spare. */
+  /** Allocates a buffer of exactly this size. */
   final ByteBuf newBuffer(int size) {
     return loop.allocator().directBuffer(size, Math.max(1, size));
   }
@@ -416,13 +413,13 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   }
 
   /**
-   * Puts a message into the form in which it is queued.
+   * Frames a message for the queue.
    *
-   * @param message owned by this link alone, taken over
+   * @param message unshared; ownership passes to this method
    */
   abstract ByteBuf framed(ByteBuf message);
 
-  /** At the end of the round, so that a batch has all of it. */
+  /** Waits for the end of the round, so that a batch contains all of its messages. */
   private void fetchAtRoundEnd() {
     if (!roundEndAsked && isAwaited()) {
       roundEndAsked = true;
@@ -435,10 +432,10 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     fetch();
   }
 
-  /** Returns whether somebody waits for messages. */
+  /** Returns whether a receive request is pending. */
   abstract boolean isAwaited();
 
-  /** Gives to who waits what there is, and tells it when there will be nothing more. */
+  /** Sends queued messages to the pending request, or ends it if no more will come. */
   abstract void fetch();
 
   /** Takes the next message off the queue, or null. */
@@ -460,14 +457,14 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     return queue.size();
   }
 
-  /** Messages are handed to the network; {@link #arrived} follows. */
+  /** Counts messages as in flight, until {@link #arrived}. */
   final void departed(ByteBuf octets, long cost) {
     underWay += cost;
     loop.counters().add(TransportCounter.BYTES_OUT, octets.readableBytes());
     loop.counters().add(TransportCounter.FLUSHES);
   }
 
-  /** Messages are not under way any more. */
+  /** Counts messages as no longer in flight. */
   final void arrived(long cost) {
     underWay -= cost;
     if (state != State.CLOSED) {
@@ -482,7 +479,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     }
   }
 
-  /** Returns what was handed to the network and is not known to have left. */
+  /** Returns the bytes in flight: handed to the network, but not known to be sent. */
   final long underWay() {
     return underWay;
   }
@@ -497,7 +494,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     return queued + underWay;
   }
 
-  /** Nothing of it is shared. */
+  /** This queue shares no buffers. */
   @Override
   public final long queuedMemory() {
     return queuedBytes();
@@ -524,7 +521,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     if (held.isEmpty()) {
       held.proceed();
     } else {
-      // Not from inside the router.
+      // Deferred, so that the router is not re-entered.
       loop.eventLoop().execute(this::deliverHeld);
     }
   }
@@ -535,14 +532,14 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     }
   }
 
-  // The end.
+  // Closing.
 
   @Override
   public final void close(CloseCause cause) {
     if (state == State.OPEN) {
       state = State.CLOSING;
       scheduleIdle();
-      // Not from inside the router.
+      // Deferred, so that the router is not re-entered.
       loop.eventLoop()
           .execute(
               () -> {
@@ -552,7 +549,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     }
   }
 
-  /** Ends the transport, whatever is still queued. */
+  /** Ends the transport, and discards its queue. */
   final void end() {
     if (state == State.CLOSED) {
       return;
@@ -570,7 +567,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     forget.run();
   }
 
-  /** Called when the transport has ended: who waits for messages is told. */
+  /** Called when the transport has ended, to finish the pending receive request. */
   abstract void ended();
 
   private void leave() {
@@ -582,9 +579,9 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     }
   }
 
-  // Time.
+  // Timers.
 
-  /** Nobody asks for messages: the transport ends when it stays so. */
+  /** Starts the idle timeout, which ends the transport unless a receive request arrives. */
   final void scheduleIdle() {
     schedule(idleTimeout);
   }
@@ -607,6 +604,6 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     end();
   }
 
-  /** Who waits for messages has waited for as long as was scheduled. */
+  /** Called when the timer expires while a receive request is pending. */
   abstract void silent();
 }

@@ -8,16 +8,17 @@ import io.starling.transport.limits.SilenceLimits;
 import java.time.Duration;
 
 /**
- * What all connections of a transport have in common.
+ * Settings for all connections of a transport.
  *
- * @param allocator where buffers come from
- * @param messages bounds what is taken from a client: 512 to 2^26 octets; a raw socket can only
- *     announce a power of two up to 2^24 and takes the next lower one
- * @param silence when a client is given up
- * @param closeTimeout how long a client may take to take part in closing
- * @param outboundSoft the octets queued for a client above which {@code writable} is told of later
- * @param receiving bounds what clients have sent of messages that are not whole
- * @param sending bounds what is queued for clients that do not keep up
+ * @param allocator the buffer allocator
+ * @param messages limits incoming messages, to between 512 and 2^26 bytes; a raw socket can only
+ *     announce a power of two up to 2^24, and rounds down
+ * @param silence the timeouts for silent clients
+ * @param closeTimeout how long a client has to complete the closing handshake
+ * @param outboundSoft the queued bytes above which a client is slow, until {@code writable} is
+ *     called
+ * @param receiving the budget for partly received messages
+ * @param sending the budget for the output of slow clients
  */
 public record LinkSettings(
     ByteBufAllocator allocator,
@@ -34,7 +35,7 @@ public record LinkSettings(
   private static final int MESSAGE_SIZE_MIN = 512;
   private static final int MESSAGE_SIZE_MAX = 1 << 26;
 
-  /** Makes the default settings, for one loop or for several. */
+  /** Creates default settings, which several loops can share. */
   public LinkSettings(ByteBufAllocator allocator, long outboundSoft) {
     this(
         allocator,
@@ -46,7 +47,6 @@ public record LinkSettings(
         new SendBudget(SendLimits.DEFAULT));
   }
 
-  /** Checks the bounds. */
   public LinkSettings {
     long size = messages.messageSize().bytes();
     if (size < MESSAGE_SIZE_MIN || size > MESSAGE_SIZE_MAX) {

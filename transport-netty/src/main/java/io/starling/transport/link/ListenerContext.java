@@ -4,33 +4,33 @@ import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The listener that a connection came through: it knows what applies to the connection.
+ * A connection's view of the listener that accepted it.
  *
  * <p>Threads: safe for all loops.
  */
 public interface ListenerContext {
 
-  /** Tells who has arrived; to be asked when all that comes before the framing has been read. */
+  /** Describes the client. Call it after any PROXY header and TLS handshake. */
   ConnectionInfo arrival(Channel channel);
 
   /**
-   * Tells who has arrived when proxies may have forwarded the request.
+   * Describes the client of a request that proxies may have forwarded.
    *
-   * @param channel a connection, or a stream of HTTP/2
-   * @param hops what is told of its way; believed as far as proxies are trusted
-   * @return null when two proxies' headers name different clients: it is to be refused
+   * @param channel a connection or an HTTP/2 stream
+   * @param hops the forwarding headers; only trusted proxies' entries are used
+   * @return null if two headers name different clients; the request must be refused
    */
   @Nullable ConnectionInfo arrival(Channel channel, Hops hops);
 
   /**
-   * Counts a WebSocket on a stream of HTTP/2 as a connection, until the stream is closed.
+   * Counts a WebSocket on an HTTP/2 stream as a connection, until the stream closes.
    *
-   * @param connectionInfo what was told of the stream's request
-   * @return false when there are too many connections, in all or from its address
+   * @param connectionInfo the client of the stream's request
+   * @return false if the total or per-address limit is exceeded
    */
   boolean enter(Channel stream, ConnectionInfo connectionInfo, NettyLoop loop);
 
-  /** Returns whether the listener takes no new clients, though their connections may be old. */
+  /** Returns whether the listener refuses new clients, even on existing connections. */
   boolean isSuspended();
 
   /** Returns whether an HTTP connection can wait for another request, or must make room. */

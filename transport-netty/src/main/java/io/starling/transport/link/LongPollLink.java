@@ -8,16 +8,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that asks for each message, or each batch, with a request (WAMP, "HTTP Longpoll
- * Transport").
+ * A client that fetches each message or batch with a request (WAMP, "HTTP Longpoll Transport").
  *
- * <p>One request at a time waits for messages. A second one takes the place of the first, which is
- * answered with nothing: a client whose connection broke asks again on another, and nobody can say
- * which of the two is learnt of first.
+ * <p>Only one request waits at a time. A second one replaces the first, which gets an empty
+ * response. This is because a client retries on a new connection, possibly before the router
+ * notices that the old one has broken.
  *
- * <p>An answer that could not be delivered ends the session, since nobody acknowledges messages and
- * one would be missing; but when nothing of it was written it waits for the next request. Until
- * that is known nothing more is sent, or messages could change their order.
+ * <p>A failed response ends the session, because messages are not acknowledged and one could be
+ * missing. If nothing was written, the messages wait for the next request instead. Nothing more is
+ * sent until the outcome is known, to preserve the order.
  *
  * <p>Threads: as {@link HttpLink}.
  */
@@ -26,7 +25,7 @@ public final class LongPollLink extends HttpLink {
   /** A request for messages. */
   public interface Poll extends Request {
 
-    /** Carries messages to the client. */
+    /** Sends messages to the client. */
     void messages(Subprotocol protocol, ByteBuf messages, Delivery delivery);
   }
 
@@ -34,10 +33,10 @@ public final class LongPollLink extends HttpLink {
   private @Nullable Poll poll;
 
   /**
-   * Makes the link of a transport that is being opened; {@link #begin} follows.
+   * Creates the link of a new transport. Call {@link #begin} next.
    *
    * @param receiveTimeout how long a request waits for messages
-   * @param idleTimeout how long the client may take from one request to the next
+   * @param idleTimeout the maximum time between requests
    * @param forget called once when the transport has ended
    */
   public LongPollLink(
@@ -55,7 +54,7 @@ public final class LongPollLink extends HttpLink {
     return "longpoll";
   }
 
-  /** The client waits for messages. */
+  /** Handles a receive request. */
   public void receive(Poll request) {
     atHome(() -> await(request), request::gone);
   }
@@ -146,7 +145,7 @@ public final class LongPollLink extends HttpLink {
       case SENT -> {
         messages.release();
         if (poll == null) {
-          // A long answer may have taken its time.
+          // Restarts the timeout, because sending a large response can take long.
           scheduleIdle();
         }
         fetch();
@@ -179,7 +178,7 @@ public final class LongPollLink extends HttpLink {
   @Override
   void silent() {
     if (underWay() > 0) {
-      // Who asks again has given up the answer before, which is still not written.
+      // The client has polled again, so it has abandoned the response that is still unsent.
       lost();
       return;
     }

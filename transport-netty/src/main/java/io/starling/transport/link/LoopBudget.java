@@ -67,7 +67,7 @@ final class LoopBudget {
   }
 
   /** Begins a turn for new input. One read can arrive in many parts, such as TLS records. */
-  @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
+  @SuppressWarnings("ReferenceEquality") // Identity is intended.
   void beginRead(ReadingLink link) {
     if (link != current) {
       beginTurn(link, link.isBusy || isInBusyRealm(link) ? 0 : QUIET_TURN_NANOS);
@@ -143,8 +143,8 @@ final class LoopBudget {
   }
 
   /**
-   * Lets a link go on before all others: it holds an inflated message, and while it does no other
-   * one is inflated.
+   * Queues a link ahead of all others, because it holds an inflated message. No other message is
+   * inflated until it has finished.
    */
   void awaitFirst(ReadingLink link) {
     waiting.addFirst(link);

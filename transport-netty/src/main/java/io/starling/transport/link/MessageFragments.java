@@ -34,7 +34,7 @@ final class MessageFragments {
             + Math.ceilDiv(message.readableBytes(), SIZE) * (HEADER + 1)
             + message.readableBytes();
     if (deflate == null && out.capacity() < needed) {
-      out.capacity(needed); // Growing by itself, the buffer would double.
+      out.capacity(needed); // Automatic growth would double the buffer.
     }
     while (message.isReadable()) {
       ByteBuf part = message.readSlice(Math.min(SIZE, message.readableBytes()));

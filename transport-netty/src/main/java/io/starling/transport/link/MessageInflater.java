@@ -7,15 +7,15 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * Inflates WebSocket messages (RFC 7692, section 7.2.2): those of one connection, whose window is
- * carried over from one message to the next, or after {@link #reset} those of any.
+ * Inflates WebSocket messages (RFC 7692, section 7.2.2). It serves either one connection with
+ * context takeover, or any connection after {@link #reset}.
  *
- * <p>Threads: belongs to one loop. Who makes it ends it with {@link #end}, or its memory outside
- * the heap stays until the collector finds it.
+ * <p>Threads: belongs to one loop. The owner must call {@link #end}, or the native memory stays
+ * allocated until garbage collection.
  */
 final class MessageInflater {
 
-  /** A message is not what it should be. */
+  /** A compressed message is corrupt or too long. */
   static final class InflateException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -27,7 +27,7 @@ final class MessageInflater {
       this.code = code;
     }
 
-    /** Returns the close code for it. */
+    /** Returns the WebSocket close code. */
     int code() {
       return code;
     }
@@ -37,14 +37,14 @@ final class MessageInflater {
     }
   }
 
-  /** What every compressed message ends with, and what is therefore not sent. */
+  /** The trailer of every compressed message, which is omitted on the wire. */
   static final byte[] TAIL = {0, 0, (byte) 0xFF, (byte) 0xFF};
 
   private static final int OUTPUT_MIN = 1024;
 
   private final Inflater inflater = new Inflater(true);
 
-  /** Forgets what was in earlier messages. */
+  /** Clears the sliding window. */
   void reset() {
     inflater.reset();
   }
@@ -52,8 +52,8 @@ final class MessageInflater {
   /**
    * Inflates a message into a new buffer.
    *
-   * @param messageMax the most octets that it may have then
-   * @throws InflateException when it is too long or not compressed data; no message can follow then
+   * @param messageMax the maximum inflated size, in bytes
+   * @throws InflateException if it is too long or corrupt; no further message can follow
    */
   ByteBuf inflate(ByteBufAllocator allocator, ByteBuf in, int start, int end, int messageMax)
       throws InflateException {
@@ -76,10 +76,9 @@ final class MessageInflater {
   }
 
   /**
-   * Inflates some octets.
+   * Inflates all of the input.
    *
-   * @return whether the stream goes on: not when they end with a final block, which would make the
-   *     tail the begin of another stream
+   * @return false if it ends with a final block, after which the tail would start another stream
    */
   private boolean inflateAll(ByteBuffer input, ByteBuf out, int messageMax)
       throws DataFormatException, InflateException {
@@ -98,9 +97,9 @@ final class MessageInflater {
         throw new DataFormatException();
       }
       if (inflater.finished()) {
-        // A block marked final: allowed (RFC 7692, section 7.2.3.4), and more may follow. Who ends
-        // a stream of zlib begins a new one with an empty window, so ours is forgotten, too. The
-        // inflater has moved the input's position to where it stopped.
+        // A final block is allowed (RFC 7692, section 7.2.3.4), and more data may follow. The
+        // sender's next zlib stream starts with an empty window, so ours is cleared too. The
+        // input's position is where the inflater stopped.
         inflater.reset();
         if (!input.hasRemaining()) {
           return false;
@@ -112,7 +111,7 @@ final class MessageInflater {
     }
   }
 
-  /** Gives its memory back; it must not be used any more. Idempotent. */
+  /** Frees the native memory, and makes the inflater unusable. Idempotent. */
   void end() {
     inflater.end();
   }

@@ -29,20 +29,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A router's loop together with the Netty event loop that it runs on.
  *
- * <p>Links that were written to are remembered here and flushed in one pass after all reads of one
- * round of the event loop: so everything that a round produces for a connection leaves in one
- * write, whichever connections caused it. That is worth a factor of ten against a write per
- * message. What a round has written to very many links is flushed in slices, with other work in
- * between.
+ * <p>Links with new output are flushed in one pass, after all reads of a round. A round's output
+ * for a connection thus takes one write, whichever connections caused it. That is ten times as fast
+ * as a write per message. If a round has very many such links, they are flushed in slices, with
+ * other work in between.
  *
- * <p>Threads: confined to the event loop, but for {@link #wakeUp}.
+ * <p>Threads: confined to the event loop, except for {@link #wakeUp}.
  */
 public final class NettyLoop {
 
   private static final @Nullable Flushable[] NONE = {};
   private static final long TICK_NANOS = 20_000_000;
 
-  /** A loop without timers looks so rarely for some. */
+  /** The tick interval of a loop without timers. */
   private static final long REST_NANOS_MAX = 3_600_000_000_000L;
 
   /** The timers' work between two polls of the sockets: a few milliseconds. */
@@ -94,7 +93,7 @@ public final class NettyLoop {
   private boolean isDraining;
   private boolean isMailLeft;
 
-  /** Links whose flush has to wait, and how many of them have been flushed meanwhile. */
+  /** Links whose flush is deferred, and how many of them have been flushed so far. */
   private @Nullable Flushable[] waiting = NONE;
 
   private int waitingFlushed;
@@ -102,7 +101,7 @@ public final class NettyLoop {
   /** The count of output bytes when {@link #afterTurn} last waited for all flushes. */
   private long bytesFlushed;
 
-  /** What connections do when the node stops that the router's core does not know. */
+  /** The shutdown actions of connections that the router's core does not know. */
   private final Set<Runnable> strangers = new HashSet<>();
 
   private boolean isLeaving;
@@ -137,7 +136,7 @@ public final class NettyLoop {
         new VanishedPeers(settings.silence().pingInterval(), settings.silence().pingMissed());
   }
 
-  /** Begins to serve the mailbox and the timers; from any thread, once. */
+  /** Starts serving the mailbox and the timers. Call it once, from any thread. */
   public void start() {
     core.setThreadCheck(this::checkThread);
     core.bind(this::wakeUp);
@@ -147,8 +146,8 @@ public final class NettyLoop {
   }
 
   /**
-   * Fires the timers that are due, and rests until the next one is. While links wait for room there
-   * is no rest, since other loops may make some.
+   * Fires the timers that are due, and schedules a tick for the next one. While links wait for
+   * memory, it ticks at the shortest interval, because other loops may free some.
    */
   private void tick() {
     if (stopped) {
@@ -176,7 +175,7 @@ public final class NettyLoop {
     roomQueue.callNext();
   }
 
-  /** Ends a rest: there is something to look after that was not there when it began. */
+  /** Brings the next tick forward, because there is new work for it. */
   void tickSoon() {
     Future<?> late = nextTick;
     if (late != null && late.cancel(false)) {
@@ -185,9 +184,9 @@ public final class NettyLoop {
   }
 
   /**
-   * Tells a connection when the node stops.
+   * Registers a connection's shutdown action, until {@link #forget} is called.
    *
-   * @param leave closes it now or behind what is under way; until {@link #forget} is called with it
+   * @param leave closes the connection, now or after its current request
    */
   public void onLeaving(Runnable leave) {
     strangers.add(leave);
@@ -196,17 +195,17 @@ public final class NettyLoop {
     }
   }
 
-  /** A connection is gone, or speaks WAMP now. */
+  /** Removes a shutdown action, because the connection has closed or now uses WAMP. */
   public void forget(Runnable leave) {
     strangers.remove(leave);
   }
 
-  /** Returns whether the node stops, and nobody is to stay who has nothing under way. */
+  /** Returns whether the node is stopping, so that idle connections must close. */
   public boolean isLeaving() {
     return isLeaving;
   }
 
-  /** The node stops. */
+  /** Runs the shutdown actions. */
   public void leave() {
     isLeaving = true;
     List.copyOf(strangers).forEach(Runnable::run);
@@ -219,8 +218,8 @@ public final class NettyLoop {
   }
 
   /**
-   * Schedules a drain of the mailbox; from any thread. Also while the event loop shuts down, since
-   * what a drain leaves behind has no other way to the next one.
+   * Schedules a drain of the mailbox; from any thread. This also works during shutdown, because
+   * nothing else would handle the mail that a drain leaves.
    */
   private void wakeUp() {
     if (eventLoop.inEventLoop() && isDraining) {
@@ -230,7 +229,7 @@ public final class NettyLoop {
     try {
       eventLoop.execute(drain);
     } catch (RejectedExecutionException ended) {
-      // Nobody is left who could be told.
+      // The loop has ended, so the mail has no receivers.
     }
   }
 
@@ -290,7 +289,7 @@ public final class NettyLoop {
     drainMailbox();
   }
 
-  /** Flushes a link when the present round of the event loop has read all it can. */
+  /** Flushes a link at the end of the current round, after all reads. */
   public void markDirty(Flushable link) {
     assert checkThread();
     askForRoundEnd();
@@ -320,11 +319,10 @@ public final class NettyLoop {
   }
 
   /**
-   * Flushes what was written to in this round, so much of it as takes a moment. A publication to
-   * very many subscribers makes more: that waits, and leaves the loop to I/O and to other rounds,
-   * with their flushes, in between.
+   * Flushes one slice of this round's dirty links. After a publication to very many subscribers,
+   * the remaining slices wait, so that I/O and other rounds can run in between.
    *
-   * <p>Flushing can make links writable again and thereby dirty: those wait for the next round.
+   * <p>Flushing can make links writable again, and thus dirty. Those wait for the next round.
    */
   private void flushDirty() {
     @Nullable Flushable[] links = dirty;
@@ -353,7 +351,7 @@ public final class NettyLoop {
     }
   }
 
-  /** Puts links behind those whose flush has to wait already. */
+  /** Appends links to the queue of deferred flushes. */
   private void await(@Nullable Flushable[] links, int from, int to) {
     int left = waiting.length - waitingFlushed;
     if (left == 0) {
@@ -438,8 +436,8 @@ public final class NettyLoop {
   }
 
   /**
-   * Does something behind the next look at I/O. A task alone would not do: an event loop may run
-   * tasks for a second before it looks. It is not done when the event loop ends before.
+   * Runs a task after the next I/O poll. A plain task is not enough, because an event loop may run
+   * tasks for a second before it polls. The task is dropped if the event loop ends first.
    */
   public static void runBehindIo(EventLoop loop, Runnable work) {
     if (loop instanceof SingleThreadEventLoop real && !loop.isShuttingDown()) {
@@ -449,7 +447,7 @@ public final class NettyLoop {
     }
   }
 
-  /** An event loop still handles what was posted to it when it has closed its connections. */
+  /** An event loop still runs queued tasks after it has closed its connections. */
   private static void runUnlessEnded(EventLoop loop, Runnable work) {
     if (!loop.isShutdown()) {
       loop.execute(work);
@@ -466,7 +464,7 @@ public final class NettyLoop {
     return clock.getAsLong();
   }
 
-  /** Returns the time when the present read began. */
+  /** Returns the time when the current read began. */
   public long now() {
     return now;
   }
@@ -479,7 +477,6 @@ public final class NettyLoop {
     return true;
   }
 
-  /** Returns the event loop. */
   public EventLoop eventLoop() {
     return eventLoop;
   }
@@ -489,51 +486,51 @@ public final class NettyLoop {
     return deferred;
   }
 
-  /** Returns what has been counted; to be read from any thread. */
+  /** Returns the counters, which any thread can read. */
   public TransportCounters counters() {
     return counters;
   }
 
-  /** Returns the longest message taken from a client, in octets. */
+  /** Returns the maximum size of a client's message, in bytes. */
   public int messageSize() {
     return messageSize;
   }
 
-  /** Returns the longest message taken from a client that has not logged in, in octets. */
+  /** Returns the maximum message size before login, in bytes. */
   public int helloSize() {
     return Math.min(messageSize, settings.receiving().limits().helloSize());
   }
 
-  /** Returns how long a message or request that has begun may stand still. */
+  /** Returns how long a partly received message or request can stall. */
   public Duration unfinishedTimeout() {
     return settings.receiving().limits().unfinishedTimeout();
   }
 
-  /** Returns whether a client from whom so many octets wait already may send more. */
+  /** Returns whether a client with this many buffered bytes may send more. */
   public boolean hasRoom(long octets) {
     return settings.receiving().hasRoom(octets);
   }
 
-  /** Notes memory for what waits to be handled; less of it with a negative number. */
+  /** Charges buffered input to the receive budget, or releases it if the number is negative. */
   public void takeRoom(long octets) {
     settings.receiving().take(octets);
   }
 
-  /** Makes a buffer for what clients send. */
+  /** Allocates a buffer for input. */
   public ByteBuf newBuffer(int capacity) {
     return settings.allocator().directBuffer(capacity);
   }
 
   /**
-   * Reads a JSON document around WAMP; on the loop.
+   * Parses a JSON document that is not a WAMP message; on the loop.
    *
-   * @throws ProtocolViolation when it is not exactly one well-formed dict
+   * @throws ProtocolViolation if it is not exactly one well-formed dict
    */
   public Map<String, Object> readJson(ByteBuf document) {
     return serializer(SerializerFormat.JSON).dict(document);
   }
 
-  /** Returns the router's part; on the loop. */
+  /** Returns the router's loop; on the loop. */
   public RouterLoop core() {
     return core;
   }
@@ -543,27 +540,24 @@ public final class NettyLoop {
     return core.timers();
   }
 
-  /** Returns the serializer of a format; on the loop, of messages one at a time. */
+  /** Returns a format's serializer. Use it on the loop, for one message at a time. */
   public Serializer serializer(SerializerFormat format) {
     return serializers.of(format);
   }
 
-  /** Returns who waits for room for the rest of a message. */
   RoomQueue roomQueue() {
     return roomQueue;
   }
 
-  /** Clients that do not keep up with what is queued for them. */
   SlowReceivers slowReceivers() {
     return slowReceivers;
   }
 
-  /** Clients that have gone without a word. */
   public VanishedPeers vanishedPeers() {
     return vanishedPeers;
   }
 
-  /** Returns what shares this loop's time among its links. */
+  /** Returns the scheduler that shares this loop's time among its links. */
   LoopBudget turn() {
     return loopBudget;
   }
@@ -576,7 +570,6 @@ public final class NettyLoop {
     return deflate;
   }
 
-  /** Returns where buffers come from. */
   public ByteBufAllocator allocator() {
     return settings.allocator();
   }

@@ -7,22 +7,22 @@ import io.starling.transport.metrics.TransportCounter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a link has to write: collected in one buffer between two flushes, so that it leaves in one
- * write, and handed to the network's queue early when there is much of it.
+ * A link's pending output. It is collected in one buffer between two flushes, so that it takes one
+ * write. A full buffer is passed to Netty's outbound queue early.
  *
- * <p>The buffer exists only while it has content: an idle connection holds none.
+ * <p>The buffer exists only while it has content, so an idle connection holds none.
  *
  * <p>Threads: confined to the link's loop.
  */
 final class OutputBatch {
 
-  /** A batch that has grown beyond this is handed to the network's queue. */
+  /** A batch of this size is passed to Netty's queue. */
   private static final int FULL = 24 << 10;
 
-  /** More than the network's queue counts for each buffer besides its octets. */
+  /** An upper bound for the overhead that Netty's queue counts per buffer. */
   private static final int ENTRY = 256;
 
-  /** Buffers begin with a capacity between these: the allocator caches up to 32 KiB. */
+  /** The bounds of a buffer's initial capacity. The allocator caches up to 32 KiB. */
   private static final int CAPACITY_MIN = 256;
 
   private static final int CAPACITY_MAX = 32 << 10;
@@ -37,10 +37,7 @@ final class OutputBatch {
   private boolean dirty;
   private boolean aboveSoft;
 
-  /**
-   * At least the octets in the network's queue: those that there were when it was last asked, and
-   * all that was handed over since.
-   */
+  /** An upper bound for the bytes in Netty's queue: its last known size, plus all later writes. */
   private long handed;
 
   /** The unwritten bytes at the last {@link #isDraining}, plus all bytes handed over since. */
@@ -51,9 +48,9 @@ final class OutputBatch {
   }
 
   /**
-   * Returns the buffer to append to; {@link #appended} follows.
+   * Returns the buffer to append to. Call {@link #appended} afterwards.
    *
-   * @param own the capacity needed for a message that shall have its own buffer, or 0
+   * @param own the capacity for a message that needs its own buffer, or 0
    */
   ByteBuf buffer(int own) {
     if (!dirty && capacity > CAPACITY_MIN && !link.loop.hasSpareOutput(capacity)) {
@@ -84,9 +81,9 @@ final class OutputBatch {
   }
 
   /**
-   * Queues a frame behind what was appended, without copying it.
+   * Queues a frame after the appended output, without copying it.
    *
-   * @param head what goes in front of it, or null
+   * @param head a header to send before it, or null
    */
   void add(@Nullable ByteBuf head, ByteBuf frame) {
     markDirty();
@@ -129,8 +126,8 @@ final class OutputBatch {
     }
   }
 
-  /** Hands octets to the network's queue without flushing it. */
-  @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+  /** Writes bytes to Netty's queue without flushing it. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Failures surface as a closed channel.
   private void hand(ByteBuf octets) {
     if (octets.isReadable() && !link.discardsOutput()) {
       link.loop.counters().add(TransportCounter.BYTES_OUT, octets.readableBytes());
@@ -142,7 +139,7 @@ final class OutputBatch {
     }
   }
 
-  /** Flushes the link at the end of the loop's present round. */
+  /** Flushes the link at the end of the current round. */
   void markDirty() {
     if (!dirty) {
       dirty = true;
@@ -150,16 +147,15 @@ final class OutputBatch {
     }
   }
 
-  /** A flush begins: what is appended from now on needs another one. */
+  /** Starts a flush. Later output needs another one. */
   void beginFlush() {
     dirty = false;
   }
 
   /**
-   * Hands over all that was appended, unless the client does not keep up and there is little: small
-   * batches are then collected instead of filling the network's queue with little buffers. They go
-   * on when the channel becomes writable again, which it only does when all that was handed over
-   * before is also flushed.
+   * Passes the batch to Netty's queue. While the client is slow, a small batch is held back
+   * instead, so that the queue does not fill with small buffers. It is sent when the channel
+   * becomes writable again, which requires that the earlier writes are flushed.
    *
    * @return whether nothing was held back
    */
@@ -176,7 +172,7 @@ final class OutputBatch {
     return true;
   }
 
-  /** Follows the size of batches, up at once and down slowly. */
+  /** Adapts the capacity to the batch size. It grows at once, and shrinks slowly. */
   private void adaptCapacity(int size) {
     if (size > capacity) {
       capacity = Math.min(CAPACITY_MAX, Integer.highestOneBit(size - 1) << 1);
@@ -185,7 +181,7 @@ final class OutputBatch {
     }
   }
 
-  /** Returns the octets that were appended and are not written, here and in the network's queue. */
+  /** Returns the unwritten bytes, here and in Netty's queue. */
   long queuedBytes() {
     ChannelOutboundBuffer network = link.channel.unsafe().outboundBuffer();
     handed = network == null ? link.queuedElsewhere() : network.totalPendingWriteBytes();
@@ -214,15 +210,12 @@ final class OutputBatch {
     return present == null ? 0 : present.readableBytes();
   }
 
-  /** Returns whether more octets than these are queued; the network is asked only if need be. */
+  /** Returns whether more than this many bytes are queued. Asks Netty only if necessary. */
   boolean isAbove(long queued) {
     return openBytes() + handed > queued && queuedBytes() > queued;
   }
 
-  /**
-   * Returns the memory that this takes: a frame that several clients wait for is divided among
-   * them.
-   */
+  /** Returns the memory in use. A shared frame is divided among the clients that wait for it. */
   long memory() {
     ByteBuf present = open;
     long held = present == null ? 0 : present.capacity();
@@ -234,7 +227,7 @@ final class OutputBatch {
     try {
       network.forEachFlushedMessage(queued);
     } catch (Exception bug) {
-      throw new IllegalStateException(bug); // Adding up throws nothing.
+      throw new IllegalStateException(bug); // The processor throws nothing.
     }
     return held + queued.octets;
   }
@@ -256,15 +249,17 @@ final class OutputBatch {
     }
   }
 
-  /** Returns whether the client reads so little that nothing more shall be made for it unasked. */
+  /**
+   * Returns whether the queue is above the soft limit, so that optional output should be skipped.
+   */
   boolean isAboveSoft() {
     return aboveSoft && isAbove(link.loop.settings().outboundSoft());
   }
 
   /**
-   * The channel takes octets again: has the rest flushed.
+   * Schedules a flush of held-back output, because the channel is writable again.
    *
-   * @return whether the client has just caught up, after it had been above the soft limit
+   * @return whether the client has just caught up after exceeding the soft limit
    */
   boolean writable() {
     if (open != null) {
@@ -277,7 +272,7 @@ final class OutputBatch {
     return false;
   }
 
-  /** Lets go of what was appended and not handed over. */
+  /** Releases the open buffer. */
   void release() {
     ByteBuf present = open;
     open = null;

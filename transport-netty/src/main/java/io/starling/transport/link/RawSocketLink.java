@@ -19,7 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection in the framing of raw sockets (WAMP, "RawSocket Transport").
+ * A raw socket connection (WAMP, "RawSocket Transport").
  *
  * <pre>
  *   handshake  | 7F | LLLLSSSS | 00 | 00 |       L: takes up to 2^(9+L) octets, S: serializer
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The router sends no PING of its own: deployed clients do not survive one.
  */
-@SuppressWarnings("EnumOrdinal") // Any distinct kinds of shared frames will do.
+@SuppressWarnings("EnumOrdinal") // Kinds of shared frames only need to differ.
 public final class RawSocketLink extends ClientLink {
 
   private static final int HEAD = RawSocketFrame.HEAD_LENGTH;
@@ -43,7 +43,6 @@ public final class RawSocketLink extends ClientLink {
   private int format;
   private int peerMax;
 
-  /** Makes the link of a connection that has just been accepted. */
   public RawSocketLink(NettyLoop loop, Channel channel, ListenerContext listenerContext) {
     super(loop, channel);
     this.listenerContext = listenerContext;
@@ -83,7 +82,7 @@ public final class RawSocketLink extends ClientLink {
 
   // Frames.
 
-  /** Returns the length in a head, or -1 after the connection was failed because of it. */
+  /** Returns the length in a frame header, or -1 after failing the connection if it is invalid. */
   private int checkedLength(int head) {
     int length;
     try {
@@ -102,7 +101,7 @@ public final class RawSocketLink extends ClientLink {
     return -1;
   }
 
-  /** Returns what the handshake announces, which holds from the login on. */
+  /** Returns the size limit that the handshake announces, which applies after login. */
   private int announcedMax() {
     return Math.min(RawSocketFrame.LENGTH_MAX, Integer.highestOneBit(loop.messageSize()));
   }
@@ -118,7 +117,7 @@ public final class RawSocketLink extends ClientLink {
       case MESSAGE -> deliver(in, start, start + length);
       case PING -> pong(in, start, length);
       case PONG -> {
-        // Nobody asked for it, and it means nothing.
+        // The router sends no PING, so a PONG is ignored.
       }
     }
   }
@@ -157,7 +156,9 @@ public final class RawSocketLink extends ClientLink {
     return begun == null ? null : FrameRoom.behind(begun, begun.writableBytes());
   }
 
-  /** Continues a kept frame; false when it is still not complete or the connection ended. */
+  /**
+   * Continues a partial frame. Returns false if it is still incomplete, or the connection ended.
+   */
   private boolean complete(ByteBuf begun, ByteBuf in) {
     if (begun.readableBytes() < HEAD) {
       move(in, begun, HEAD);
@@ -185,7 +186,7 @@ public final class RawSocketLink extends ClientLink {
     return true;
   }
 
-  /** Moves octets until a frame of a size is complete or there are no more. */
+  /** Moves bytes until the frame has this size, or the input is empty. */
   private void move(ByteBuf in, ByteBuf begun, int size) {
     int octets = Math.min(in.readableBytes(), size - begun.readableBytes());
     if (octets > begun.writableBytes()) {
@@ -206,7 +207,7 @@ public final class RawSocketLink extends ClientLink {
 
   // Handshake.
 
-  /** Reads the client's handshake, however it is split; false when it is not there or refused. */
+  /** Reads the client's handshake, even in pieces. Returns false if it is incomplete or refused. */
   private boolean shakeHands(ByteBuf in) {
     while (handshakeOctets < HEAD && in.isReadable()) {
       int octet = in.readUnsignedByte();
@@ -277,7 +278,7 @@ public final class RawSocketLink extends ClientLink {
     out.writeInt(0);
     ByteBuf end = WampFrames.write(writer, message, out, payloadHint);
     int length = out.writerIndex() - start - HEAD + WampFrames.length(end);
-    // What is longer is not sent, since nobody takes more.
+    // A longer message is never sent, because it exceeds every client's limit.
     out.setInt(
         start,
         RawSocketFrame.head(
@@ -302,6 +303,6 @@ public final class RawSocketLink extends ClientLink {
 
   @Override
   void appendGoodbye(CloseCause cause) {
-    // Raw sockets have none.
+    // Raw sockets have no close frame.
   }
 }

@@ -25,10 +25,10 @@ abstract class ReadingLink extends ChannelLink {
 
   private @Nullable UnfinishedMessage unfinished;
 
-  /** Null unless the link rests, or is handling the input that had to wait. */
+  /** Null unless the link waits for a turn, or is handling the input that had to wait. */
   private @Nullable HeldInput<ByteBuf> held;
 
-  /** Whose wish it is that the client is not read from. */
+  /** The reasons why reading is paused. */
   private boolean pausedByRouter;
 
   private boolean waitsForRoom;
@@ -44,12 +44,10 @@ abstract class ReadingLink extends ChannelLink {
     super(loop, channel);
   }
 
-  /**
-   * Takes what was read. What is not complete has to be copied: the buffer is released on return.
-   */
+  /** Decodes a read. Incomplete input must be copied, because the buffer is released on return. */
   abstract void decode(ByteBuf in);
 
-  /** Releases what is kept of incomplete input. */
+  /** Releases buffered incomplete input. */
   abstract void releaseInput();
 
   @Override
@@ -90,7 +88,7 @@ abstract class ReadingLink extends ChannelLink {
     }
   }
 
-  // Rests: what a link may do in one turn of the loop is bounded.
+  // Turns, which bound a link's work per round.
 
   /**
    * Call this before each message. If it returns true, {@link #decode} must leave the rest
@@ -145,7 +143,7 @@ abstract class ReadingLink extends ChannelLink {
     return awaitsTurn;
   }
 
-  /** The loop's next turn has come. */
+  /** Gives the link its turn, and resumes the held input. */
   final void goOn() {
     awaitsTurn = false;
     HeldInput<ByteBuf> waiting = held;
@@ -253,9 +251,9 @@ abstract class ReadingLink extends ChannelLink {
     }
   }
 
-  // Messages that are not whole.
+  // Partly received messages.
 
-  /** Returns the longest message that is taken now: who has not logged in has little to say. */
+  /** Returns the current message size limit, which is lower before login. */
   final int receiveMax() {
     return isJoining() ? loop.helloSize() : loop.messageSize();
   }
@@ -266,9 +264,9 @@ abstract class ReadingLink extends ChannelLink {
   }
 
   /**
-   * Refuses a message that is longer than one may be before a login.
+   * Refuses an oversized message with the error for {@code limits.hello-size}.
    *
-   * @return false when it would be too long after a login, too
+   * @return false if that lower limit does not apply, so that the caller must handle the message
    */
   final boolean refusesHello() {
     Connection client = connection();
@@ -295,9 +293,9 @@ abstract class ReadingLink extends ChannelLink {
   }
 
   /**
-   * More has come of a message that is not whole.
+   * Records that more of an incomplete message has arrived.
    *
-   * @param memory what holds it takes, in octets
+   * @param memory the size of its buffer, in bytes
    */
   final void keeps(int memory) {
     UnfinishedMessage present = unfinished;
@@ -314,8 +312,8 @@ abstract class ReadingLink extends ChannelLink {
   /** Called about once a second while parts of messages keep arriving. */
   void stillReceiving() {}
 
-  /** Only who gets the network's octets as they are can have them read to a place. */
-  @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
+  /** Reading in place works only if no other handler, such as TLS, precedes the link. */
+  @SuppressWarnings("ReferenceEquality") // Identity is intended.
   private void readIntoFrames() {
     ChannelConfig config = channel.config();
     RecvByteBufAllocator present = config.getRecvByteBufAllocator();
@@ -324,7 +322,7 @@ abstract class ReadingLink extends ChannelLink {
     }
   }
 
-  /** Returns where the next octets of a long frame belong, or null when there is none. */
+  /** Returns the buffer for the next bytes of a long frame, or null if there is none. */
   abstract @Nullable ByteBuf frameRoom();
 
   /** Called when the message is complete or abandoned. */
@@ -336,19 +334,19 @@ abstract class ReadingLink extends ChannelLink {
     }
   }
 
-  /** Reads no more until there is room for the rest of the message. */
+  /** Pauses reading until there is memory for the rest of the message. */
   final void awaitRoom() {
     waitsForRoom = true;
     setReading();
   }
 
-  /** There is room for the rest of the message. */
+  /** Resumes reading after {@code awaitRoom}. */
   final void hasRoom() {
     waitsForRoom = false;
     setReading();
   }
 
-  /** There has been no such message for a while. */
+  /** Drops the tracker after a period without incomplete messages. */
   final void forget(UnfinishedMessage idle) {
     unfinished = null;
   }
@@ -390,7 +388,7 @@ abstract class ReadingLink extends ChannelLink {
     setReading();
   }
 
-  /** The end of the client's stream is only seen by reading. */
+  /** A closing link keeps reading, or it would not see the end of the client's stream. */
   @Override
   final void setReading() {
     channel.config().setAutoRead(!isUnclosed() || !(pausedByRouter || waitsForRoom || isResting()));
@@ -402,7 +400,7 @@ abstract class ReadingLink extends ChannelLink {
   /** Called when the router holds the client's messages back, possibly for a long time. */
   void readingPaused() {}
 
-  /** Returns whether the client is read from. */
+  /** Returns whether reading is enabled. */
   final boolean isRead() {
     return channel.config().isAutoRead();
   }

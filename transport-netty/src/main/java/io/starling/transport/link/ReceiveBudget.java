@@ -4,30 +4,29 @@ import io.starling.transport.limits.ReceiveLimits;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory for messages of which octets are missing, of all loops of a transport. What is taken
- * is there already, so it is never refused here: who takes it looks whether there is too much.
+ * The memory budget for partly received messages, shared by all loops of a transport. A charge
+ * never fails, because the bytes have already arrived. The caller checks the limit afterwards.
  *
  * <p>Threads: safe for all.
  */
 public final class ReceiveBudget {
 
   /**
-   * What takes no more than this is short, as a login is. For short messages there is half as much
-   * memory again when long ones have taken theirs, so that these keep nobody out.
+   * Messages up to this size, such as logins, may fill 150% of the budget, so that large messages
+   * cannot lock clients out.
    */
   private static final int SHORT = 8 << 10;
 
-  /** A message gets no more memory than this beyond a multiple of what has arrived. */
+  /** A buffer is at most {@code GROWTH} times the received bytes, plus this many. */
   private static final int AHEAD = 64 << 10;
 
-  /** The multiple: so that who sends a little cannot hold much, and a long one is moved once. */
+  /** Low enough that a little input cannot hold much memory, and a long message is copied once. */
   private static final int GROWTH = 16;
 
   private final ReceiveLimits limits;
   private final long size;
   private final AtomicLong taken = new AtomicLong();
 
-  /** Makes a budget of which nothing is taken. */
   public ReceiveBudget(ReceiveLimits limits) {
     this.limits = limits;
     this.size = limits.unfinishedMax();
@@ -37,27 +36,27 @@ public final class ReceiveBudget {
     return limits;
   }
 
-  /** Takes octets, or with a negative number gives them back. */
+  /** Charges bytes, or releases them if the number is negative. */
   void take(long octets) {
     taken.addAndGet(octets);
   }
 
-  /** Returns the octets that are taken. */
+  /** Returns the bytes in use. */
   public long taken() {
     return taken.get();
   }
 
   /**
-   * Returns how much memory a message gets.
+   * Returns the buffer capacity for a partly received message.
    *
-   * @param size what it takes when it is whole
-   * @param octets what there is of it
+   * @param size its full size
+   * @param octets the bytes received so far
    */
   int memoryFor(int size, int octets) {
     return (int) Math.min(size, isFull() ? 2L * octets : (long) GROWTH * octets + AHEAD);
   }
 
-  /** Returns whether a message that takes so much already may have more. */
+  /** Returns whether a message that already uses this many bytes may grow. */
   boolean hasRoom(long octets) {
     return taken.get() <= (octets <= SHORT ? size + size / 2 : size);
   }
@@ -67,12 +66,11 @@ public final class ReceiveBudget {
     return taken.get() < size / 2;
   }
 
-  /** Returns whether more is taken than shall be. */
   boolean isFull() {
     return taken.get() > size;
   }
 
-  /** Returns whether so much is taken that nobody can be left to wait with what they have sent. */
+  /** Returns whether usage is so high that clients are refused instead of paused. */
   boolean isOverrun() {
     return taken.get() > 2 * size;
   }

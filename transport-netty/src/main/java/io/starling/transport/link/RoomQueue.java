@@ -4,9 +4,8 @@ import java.util.LinkedHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients of a loop that have begun a message for which there is no room, in the order in which
- * they go on. While there is none, one of them goes on all the same: if each waited for the others,
- * none would ever finish.
+ * A loop's queue of links that wait for memory to finish a message. Even when the budget is full,
+ * one link keeps reading. Otherwise they would all wait for each other forever.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -20,10 +19,8 @@ final class RoomQueue {
     this.budget = budget;
   }
 
-  /**
-   * Lets a link go on although there is no room, or has it wait for {@link ReadingLink#hasRoom}.
-   */
-  @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
+  /** Lets a link read despite the full budget, or queues it until {@link ReadingLink#hasRoom}. */
+  @SuppressWarnings("ReferenceEquality") // Identity is intended.
   boolean letsGoOn(ReadingLink link) {
     if (favored == null) {
       favored = link;
@@ -31,7 +28,7 @@ final class RoomQueue {
     return favored == link || !waiting.add(link);
   }
 
-  /** Called when a link's message is whole, or the link is gone. */
+  /** Called when a link's message is complete, or the link has closed. */
   @SuppressWarnings("ReferenceEquality")
   void finished(ReadingLink link) {
     if (favored == link) {
@@ -43,12 +40,11 @@ final class RoomQueue {
     }
   }
 
-  /** Returns whether nobody waits. */
   boolean isEmpty() {
     return waiting.isEmpty();
   }
 
-  /** Lets those go on for whom there is room now. */
+  /** Resumes as many waiting links as the budget allows. */
   void callNext() {
     while (!waiting.isEmpty() && (favored == null || !budget.isFull())) {
       ReadingLink next = waiting.removeFirst();

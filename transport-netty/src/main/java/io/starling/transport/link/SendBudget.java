@@ -6,9 +6,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory for what is queued for clients that do not keep up, of all loops of a transport. What
- * is taken is there already, so it is never refused: when there is too much, each loop looks for
- * the slowest of its clients.
+ * The memory budget for the output of slow clients, shared by all loops of a transport. A charge
+ * never fails, because the bytes are already queued. Above the limit, each loop disconnects its
+ * slowest clients.
  *
  * <p>Threads: safe for all.
  */
@@ -23,7 +23,6 @@ public final class SendBudget {
   private final AtomicLong taken = new AtomicLong();
   private final List<SlowReceivers> loops = new CopyOnWriteArrayList<>();
 
-  /** Makes a budget of which nothing is taken. */
   public SendBudget(SendLimits limits) {
     this(limits, Math.max(limits.outboundMax(), SendLimits.DEFAULT.outboundMax()) / 2 * 5);
   }
@@ -53,32 +52,32 @@ public final class SendBudget {
     loops.add(loop);
   }
 
-  /** Takes octets, or with a negative number gives them back. */
+  /** Charges bytes, or releases them if the number is negative. */
   void take(long octets) {
     taken.addAndGet(octets);
   }
 
-  /** Returns the octets that are taken. */
+  /** Returns the bytes in use. */
   public long taken() {
     return taken.get();
   }
 
-  /** Returns whether more is taken than shall be: {@link #relieve} follows. */
+  /** Returns whether the limit is exceeded. The caller then calls {@link #relieve}. */
   boolean isFull() {
     return taken.get() > size;
   }
 
-  /** Lets all loops look for clients that are too slow. */
+  /** Asks all loops to check for slow clients. */
   void relieve() {
     loops.forEach(SlowReceivers::lookSoon);
   }
 
   /**
-   * Returns whether a loop is to end its slowest client. An eighth becomes free each time, so that
-   * this is not looked for again soon. While there is too much, at least one loop has more than its
-   * part.
+   * Returns whether a loop must disconnect its slowest client. An eighth of the budget is freed, so
+   * that the next check does not follow at once. Above that target, at least one loop exceeds its
+   * share.
    *
-   * @param own what the loop has taken
+   * @param own the bytes that the loop uses
    */
   boolean isTooMuch(long own) {
     long most = size - size / 8;

@@ -3,9 +3,8 @@ package io.starling.transport.link;
 import io.starling.router.port.SharedFrames;
 
 /**
- * The numbers under which links share encoded frames: links with the same number send the same
- * octets. There are three serializers, two framings, compression, the batched forms, and messages
- * without a frame.
+ * The keys under which links share encoded frames. Links with the same key send identical bytes. A
+ * key stands for a serializer, a framing, and whether messages are compressed or batched.
  */
 final class SharedKinds {
 
@@ -48,7 +47,7 @@ final class SharedKinds {
     return BATCHED + format;
   }
 
-  /** Of HTTP transports, where the response or the event is the frame. */
+  /** For HTTP transports, where the response or the event is the frame. */
   static int bare(int format) {
     return BARE + format;
   }

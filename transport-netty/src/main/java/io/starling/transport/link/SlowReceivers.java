@@ -9,30 +9,29 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The clients of one loop for whom something is left when their queue has been flushed. Each may
- * have as much as the limits of a session allow; all together have the {@link SendBudget}. When it
- * is exceeded those with most are ended first.
+ * A loop's clients that still have queued output after a flush. Each is bounded by the session
+ * limits, and all together by the {@link SendBudget}. Above that, the clients with the largest
+ * queues are disconnected first.
  *
- * <p>What is queued is an upper bound of the memory that it takes, since clients share frames. How
- * much it really is, is found out only when there seems to be too much.
+ * <p>The queued bytes are an upper bound for the memory, because clients share frames. The real
+ * memory is measured only when the budget seems exceeded.
  *
- * <p>Threads: confined to its loop, but for {@link #lookSoon}.
+ * <p>Threads: confined to its loop, except for {@link #lookSoon}.
  */
 final class SlowReceivers {
 
-  /** What is less is about to leave. */
+  /** Queues up to this size are ignored, because they are about to be sent. */
   static final long LITTLE = 4 << 10;
 
   /** A client with a queue. */
   interface Receiver {
 
-    /** Returns the octets that are queued. */
     long queuedBytes();
 
-    /** Returns the memory that they take: of what several clients share, this one's part. */
+    /** Returns the queue's memory, with only this client's share of shared frames. */
     long queuedMemory();
 
-    /** Others need the memory: ends the session, and the connection at once. */
+    /** Ends the session and closes the connection at once, to free its memory. */
     void tooSlow();
   }
 
@@ -61,9 +60,9 @@ final class SlowReceivers {
   }
 
   /**
-   * Notes what is queued for a client now.
+   * Records a client's current queue size.
    *
-   * @param octets zero when it has gone
+   * @param octets zero if it has disconnected
    */
   void note(Receiver receiver, long octets) {
     if (octets <= LITTLE) {
@@ -93,7 +92,7 @@ final class SlowReceivers {
     budget.take(more);
   }
 
-  /** Lets the loop look for clients that are too slow; from any thread. */
+  /** Schedules a check for slow clients; from any thread. */
   void lookSoon() {
     if (looksSoon.compareAndSet(false, true)) {
       execute(this::measure);
@@ -104,11 +103,11 @@ final class SlowReceivers {
     try {
       eventLoop.execute(work);
     } catch (RejectedExecutionException stopped) {
-      // All connections are gone, too.
+      // The loop has stopped, and has closed its connections.
     }
   }
 
-  /** Other loops do so, too, and may find that there is not too much. */
+  /** Measures the real memory. Other loops do too, so the budget may turn out not to be full. */
   private void measure() {
     for (Receiver receiver : List.copyOf(queues.keySet())) {
       if (receiver.queuedBytes() <= LITTLE) {

@@ -7,9 +7,8 @@ import io.starling.wamp.message.WampUris;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a client has sent of a message of which octets are missing: its memory is taken from the
- * {@link ReceiveBudget}, and more of it has to come in time. It stays with the link for the next
- * message, until a timer finds that there is none.
+ * Tracks a client's partly received message: charges its memory to the {@link ReceiveBudget}, and
+ * enforces the stall timeout. The link reuses it for later messages, until the timer finds it idle.
  *
  * <p>Threads: confined to the link's loop.
  */
@@ -31,7 +30,7 @@ final class UnfinishedMessage extends Timer {
     this.lastReport = link.loop.now();
   }
 
-  /** More of it has come, which takes so much memory in all; 0 when it is whole. */
+  /** Records progress, and the message's total memory; 0 when it is complete. */
   void takes(int memory) {
     budget.take(memory - octets);
     octets = memory;

@@ -4,23 +4,23 @@ import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 
 /**
- * Checks UTF-8 in pieces: a code point may be split anywhere, and a wrong octet is noticed at once.
- * Overlong forms, surrogates and what is beyond U+10FFFF are wrong.
+ * Validates UTF-8 incrementally. A code point may be split anywhere, and an invalid byte is
+ * detected at once. Overlong forms, surrogates and values above U+10FFFF are invalid.
  *
- * <p>The state is {@code pending << 16 | low << 8 | high}: how many octets of a code point are
- * still to come and between which bounds the next one must be.
+ * <p>The state is {@code pending << 16 | low << 8 | high}: the number of bytes left in the code
+ * point, and the bounds of the next byte.
  */
 final class Utf8 {
 
-  /** Between two code points: the state to begin with, and the only one to end with. */
+  /** Between two code points. This is the initial state, and the only valid final state. */
   static final int ACCEPT = 0;
 
-  /** Something was wrong; no octet leads out of this state. */
+  /** The input is invalid. This state is final. */
   static final int REJECT = -1;
 
   private static final long HIGH_BITS = 0x8080808080808080L;
 
-  /** The octets that are looked at together. */
+  /** The number of bytes that are checked at once. */
   private static final int BLOCK = 4 * Long.BYTES;
 
   private Utf8() {}
@@ -48,7 +48,7 @@ final class Utf8 {
     return state;
   }
 
-  /** Passes over ASCII, a block at a time. */
+  /** Skips ASCII, a block at a time. */
   private static int asciiEnd(ByteBuffer in, int from, int end) {
     int i = from;
     while (end - i >= BLOCK
@@ -72,7 +72,7 @@ final class Utf8 {
   }
 
   /**
-   * The second octet's bounds are what excludes overlong forms, surrogates and too large values.
+   * The bounds of the second byte exclude overlong forms, surrogates and values that are too large.
    */
   private static int lead(int octet) {
     if (octet < 0x80) {

@@ -9,47 +9,46 @@ import io.netty.handler.codec.http2.Http2StreamChannel;
 import java.time.Duration;
 
 /**
- * Finds TCP peers that have gone while they were sent something, where no pings do. Keep-alive asks
- * nothing meanwhile, and the kernel sends again for a quarter of an hour.
+ * Detects dead TCP peers that have unacknowledged data, on connections without pings. TCP
+ * keep-alive sends no probes in that state, and the kernel retransmits for 15 minutes.
  *
- * <p>Its option {@code TCP_USER_TIMEOUT} would end that sooner, but also cuts off who is there and
- * does not read for a while. So the kernel is asked what it knows, now and then. Sockets of the JDK
- * do not tell.
+ * <p>{@code TCP_USER_TIMEOUT} would be faster, but also closes live peers that stop reading for a
+ * while. So this class polls {@code TCP_INFO}, which the JDK's sockets do not provide.
  *
  * <p>Threads: safe for all.
  */
 public final class VanishedPeers {
 
-  /** In this time whoever is there acknowledges what they are sent. */
+  /** A live peer acknowledges data within this time. */
   private static final long ROUND_TRIP_MILLIS = 1_000;
 
   private final Duration interval;
   private final long patienceMillis;
 
   /**
-   * Gives peers up as pings do.
+   * Uses the same timeout as pings.
    *
-   * @param interval of pings; zero to give up nobody
-   * @param missed how many may stay unanswered
+   * @param interval the ping interval; zero disables detection
+   * @param missed the number of pings that may stay unanswered
    */
   VanishedPeers(Duration interval, int missed) {
     this.interval = interval;
     this.patienceMillis = interval.multipliedBy(1L + missed).toMillis();
   }
 
-  /** Returns how long to wait until a connection is looked at again. */
+  /** Returns the time between two checks of a connection. */
   public Duration interval() {
     return interval;
   }
 
-  /** Returns whether it can be told of a connection. */
+  /** Returns whether detection works for a connection. */
   public boolean canInclude(Channel connection) {
     return !interval.isZero()
         && (tcp(connection) instanceof EpollSocketChannel
             || tcp(connection) instanceof IoUringSocketChannel);
   }
 
-  /** Returns whether the peer of a connection has gone. */
+  /** Returns whether a connection's peer is dead. */
   public boolean include(Channel connection) {
     if (!tcp(connection).isOpen()) { // Its link can still be handling input.
       return false;
@@ -68,8 +67,8 @@ public final class VanishedPeers {
   }
 
   /**
-   * Returns whether the peer of a connection has had room for data of late. Streams of HTTP/2
-   * cannot be told apart.
+   * Returns whether the peer has recently accepted data. This is unknown for an HTTP/2 stream,
+   * which yields false.
    */
   public boolean hasTaken(Channel connection, Duration lately) {
     if (!connection.isOpen()) {
@@ -87,11 +86,11 @@ public final class VanishedPeers {
   }
 
   /**
-   * Returns whether a peer has gone.
+   * Returns whether a peer is dead.
    *
-   * @param unacknowledged packets on their way: none when the peer has no room for more
-   * @param sent milliseconds since the last packet with data, be it new or sent again
-   * @param heard milliseconds since the last acknowledgement, be it of nothing new
+   * @param unacknowledged the packets in flight; none if the peer's receive window is full
+   * @param sent milliseconds since the last data packet, including retransmissions
+   * @param heard milliseconds since the last acknowledgement, including duplicates
    */
   boolean include(long unacknowledged, long sent, long heard) {
     return unacknowledged > 0

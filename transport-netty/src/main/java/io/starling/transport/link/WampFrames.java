@@ -15,7 +15,9 @@ final class WampFrames {
   /** A message with a longer payload gets a buffer of its own. */
   private static final int OWN_BUFFER = 8 << 10;
 
-  /** The end of a message with a longer payload is not copied, when it can stay as it came. */
+  /**
+   * Above this payload size, the message's tail is sent without copying if it needs no conversion.
+   */
   private static final int SPARED = 128 << 10;
 
   /** Room for an envelope in front of a payload of known size. */
@@ -26,7 +28,7 @@ final class WampFrames {
   /**
    * Appends a message in a frame.
    *
-   * @param frames what other links have made of the message; null when nobody else gets it
+   * @param frames the frames that other links have encoded for it; null if it has no other receiver
    * @return {@link SendResult#SENT}, or why nothing was appended
    */
   static SendResult append(
@@ -89,7 +91,7 @@ final class WampFrames {
     }
   }
 
-  /** Returns the room to begin a message with. */
+  /** Returns the initial buffer capacity for a message. */
   private static int room(int hint) {
     return hint > SPARED ? ENVELOPE : hint + ENVELOPE;
   }
@@ -97,7 +99,7 @@ final class WampFrames {
   /**
    * Appends a message without its frame.
    *
-   * @return the end of a long one, which follows as it was received; null when all is there
+   * @return the tail of a large message, to be sent as it was received; null if all was appended
    */
   static @Nullable ByteBuf write(Serializer writer, Message message, ByteBuf out, int hint) {
     if (hint > SPARED) {
@@ -105,7 +107,7 @@ final class WampFrames {
       if (end != null) {
         return end;
       }
-      // Growing by itself, it would double.
+      // Automatic growth would double the buffer.
       out.capacity(Math.max(out.capacity(), out.writerIndex() + hint + ENVELOPE));
     }
     writer.write(message, out);

@@ -28,8 +28,8 @@ final class WebSocketCodes {
   }
 
   /**
-   * Returns the code for a reason of the router. A session that ended by WAMP's own rules, also
-   * with ABORT, is a normal close: clients take other codes for a lost connection and come again.
+   * Returns the close code for a cause. A session that ends by WAMP's own rules, even with ABORT,
+   * closes normally, because clients treat other codes as a lost connection and reconnect.
    */
   static int of(CloseCause cause) {
     return switch (cause) {

@@ -9,35 +9,35 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a client's WebSocket frames (RFC 6455, section 5) and hands over whole messages.
+ * Decodes a client's WebSocket frames (RFC 6455, section 5) into whole messages.
  *
- * <p>A message that lies in one frame and in one read is unmasked where it lies and not copied. Any
- * other is unmasked once while it is copied into one contiguous buffer that grows with what
- * arrives, so a length that is only claimed costs no memory.
+ * <p>A message that arrives in one frame and one read is unmasked in place, without a copy. Any
+ * other is copied into one contiguous buffer and unmasked there. That buffer grows with the
+ * received bytes, so a claimed length costs no memory.
  *
- * <p>A frame is refused at the first octet that makes it wrong.
+ * <p>A frame is refused at its first invalid byte.
  */
 final class WebSocketDecoder {
 
-  /** What was read. After {@link #failed} nothing more is read. */
+  /** The decoder's callbacks. Decoding stops after {@link #failed}. */
   interface Events {
 
-    /** Returns whether what is read still means something. */
+    /** Returns whether further input is still wanted. */
     boolean isReading();
 
-    /** Returns whether the rest of what was read has to wait; asked in front of each frame. */
+    /** Returns whether the remaining input must wait. Called before each frame. */
     boolean rests();
 
-    /** Returns the longest message that is taken now. */
+    /** Returns the current message size limit. */
     int messageMax();
 
-    /** More has come of a message that is not whole: so much memory holds it, or 0 when it is. */
+    /** Reports the memory of an incomplete message as it grows, and 0 when it is complete. */
     void unfinished(int memory);
 
-    /** Returns how much memory a message of a size gets when there are so many octets of it. */
+    /** Returns the buffer capacity for a message of this size, given the bytes received so far. */
     int memoryFor(int size, int octets);
 
-    /** A message is longer than {@link #messageMax()}: the connection is to be closed. */
+    /** Called when a message exceeds {@link #messageMax()}. Must close the connection. */
     void tooLong();
 
     /** A whole message, unmasked and perhaps compressed; the buffer is borrowed. */
@@ -49,7 +49,7 @@ final class WebSocketDecoder {
     /** Called when the client closes with a valid code, or {@link WebSocketCodes#NONE}. */
     void closed(int code);
 
-    /** Called when the client broke the protocol: the connection is to be closed with a code. */
+    /** Called on a protocol violation. Must close the connection with this code. */
     void failed(int code, String reason);
   }
 
@@ -66,7 +66,7 @@ final class WebSocketDecoder {
   private static final int MASKED = 0x80;
   private static final int CONTROL_MAX = 125;
 
-  /** Longer runs are unmasked without asking the buffer about each place. */
+  /** Longer ranges are unmasked through a {@code ByteBuffer}, without Netty's checks per access. */
   private static final int RUN = 32;
 
   private static final VarHandle WORDS =
@@ -77,13 +77,13 @@ final class WebSocketDecoder {
   private final boolean text;
   private final boolean deflate;
 
-  /** A header of which octets are missing. */
+  /** An incomplete frame header. */
   private @Nullable ByteBuf header;
 
-  /** A message of which octets are missing, unmasked. */
+  /** An incomplete message, unmasked. */
   private @Nullable ByteBuf assembly;
 
-  /** A control frame of which octets are missing, still masked. */
+  /** An incomplete control frame, still masked. */
   private @Nullable ByteBuf control;
 
   private boolean inFrame;
@@ -95,9 +95,9 @@ final class WebSocketDecoder {
   private int utf8;
 
   /**
-   * Makes a decoder.
+   * Creates a decoder.
    *
-   * @param text whether messages are text, as the subprotocol says; the other kind is refused
+   * @param text whether the subprotocol uses text messages; the other kind is refused
    * @param deflate whether messages may be compressed
    */
   WebSocketDecoder(Events events, ByteBufAllocator allocator, boolean text, boolean deflate) {
@@ -108,8 +108,8 @@ final class WebSocketDecoder {
   }
 
   /**
-   * Reads all there is, or until the connection {@link Events#rests()}: what is left is readable
-   * then. What is incomplete is copied.
+   * Decodes all input, or stops when {@link Events#rests()} and leaves the rest readable.
+   * Incomplete input is copied.
    */
   void decode(ByteBuf in) {
     if (events.rests()) {
@@ -132,7 +132,7 @@ final class WebSocketDecoder {
     }
   }
 
-  /** Releases what is kept. */
+  /** Releases all buffered input. */
   void release() {
     header = released(header);
     assembly = released(assembly);
@@ -179,7 +179,7 @@ final class WebSocketDecoder {
 
   // Headers.
 
-  /** Reads a header; false when octets are missing or the connection was failed. */
+  /** Reads a header. Returns false if it is incomplete or invalid. */
   private boolean header(ByteBuf in) {
     int index = in.readerIndex();
     int readable = in.readableBytes();
@@ -288,7 +288,7 @@ final class WebSocketDecoder {
     }
   }
 
-  /** The usual case: one frame, all there. */
+  /** The usual case: a single frame that has arrived completely. */
   private void whole(ByteBuf in) {
     int start = in.readerIndex();
     int end = start + remaining;
@@ -298,7 +298,9 @@ final class WebSocketDecoder {
     events.message(in, start, end, compressed);
   }
 
-  /** Unmasks octets behind what is there of the message; false when they were refused. */
+  /**
+   * Appends bytes to the incomplete message and unmasks them. Returns false if they are refused.
+   */
   private boolean append(ByteBuf in, int octets) {
     ByteBuf begun = assembly;
     if (begun == null) {
@@ -326,7 +328,7 @@ final class WebSocketDecoder {
     return events.isReading();
   }
 
-  /** Returns where the next octets of a message belong, when they come in a long frame. */
+  /** Returns the buffer for the next bytes of a long frame, or null. */
   @Nullable ByteBuf frameRoom() {
     ByteBuf begun = assembly;
     return begun == null || !inFrame || isControl() ? null : FrameRoom.behind(begun, remaining);
@@ -351,7 +353,7 @@ final class WebSocketDecoder {
     }
   }
 
-  /** Exclusive-ors a range with the four octets of a mask, eight octets at a time. */
+  /** XORs a range with the four-byte mask, eight bytes at a time. */
   static void unmask(ByteBuf buffer, int start, int end, int mask) {
     if (mask == 0) {
       return;
@@ -369,7 +371,7 @@ final class WebSocketDecoder {
     }
   }
 
-  /** Unmasks whole words and returns how many octets they are. */
+  /** Unmasks whole words, and returns their length in bytes. */
   private static int unmask(ByteBuffer run, long wide) {
     int start = run.position();
     int length = run.remaining() & -Long.BYTES;
@@ -412,7 +414,7 @@ final class WebSocketDecoder {
       case PING -> events.ping(in, start, remaining);
       case CLOSE -> close(in, start, remaining);
       default -> {
-        // A pong: that the client is alive was noticed already.
+        // A pong needs no handling, because any input counts as a sign of life.
       }
     }
   }

@@ -16,11 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A connection in the framing of WebSocket, after the upgrade (RFC 6455, WAMP "WebSocket
- * Transport").
- */
-@SuppressWarnings("EnumOrdinal") // Any distinct kinds of shared frames will do.
+/** A WebSocket connection after the upgrade (RFC 6455, WAMP "WebSocket Transport"). */
+@SuppressWarnings("EnumOrdinal") // Kinds of shared frames only need to differ.
 public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events {
 
   static final int FINAL = 0x80;
@@ -34,10 +31,10 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
   private final WebSocketTerms terms;
   private final @Nullable Batching batching;
 
-  /** Only for a client that has compressed something and may carry its window over. */
+  /** Created at the first compressed message of a client with context takeover. */
   private @Nullable MessageInflater inflater;
 
-  /** Where the WebSocket message begins that collects a batch of messages, or -1. */
+  /** The buffer index of the WebSocket message that collects the current batch, or -1. */
   private int collecting = -1;
 
   /** What is left of a batch when its loop's turn is over. */
@@ -46,8 +43,8 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
   private int pingsUnanswered;
   private boolean peerClosed;
 
-  /** Makes the link of a connection whose upgrade has been answered; {@link #begin} follows. */
-  @SuppressWarnings("this-escape") // The decoder calls it when something is decoded.
+  /** Creates the link of an upgraded connection. Call {@link #begin} next. */
+  @SuppressWarnings("this-escape") // The decoder calls back only while it decodes.
   public WebSocketLink(NettyLoop loop, Channel channel, WebSocketTerms terms) {
     super(loop, channel);
     this.terms = terms;
@@ -56,7 +53,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
         new WebSocketDecoder(this, loop.allocator(), terms.format().isText(), terms.deflate());
   }
 
-  /** Tells the router of the connection; when the link is in the pipeline. */
+  /** Connects to the router. The link must already be in the pipeline. */
   public void begin(ConnectionInfo connectionInfo, Map<String, String> headers) {
     schedulePing(System.nanoTime());
     establish(loop.serializer(terms.format()), connectionInfo.origin("websocket", headers));
@@ -90,7 +87,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
     return isOpen();
   }
 
-  /** Who compresses or sends batches waits when there was enough of that. */
+  /** A link with compression or batches also waits once the round's unpacking limit is reached. */
   @Override
   public boolean rests() {
     if ((terms.deflate() || batching != null) && !isResting() && loop.turn().isUnpackingOver()) {
@@ -215,8 +212,8 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
   }
 
   /**
-   * The serializer checks UTF-8 in passing, so that good messages are checked once. Only when it
-   * refuses a text message it has to be found out whether WebSocket's own rule was broken.
+   * The serializer validates UTF-8 while parsing, so valid messages are checked only once. Only a
+   * rejected text message is checked again, because invalid UTF-8 has its own close code.
    */
   @Override
   void undecodable(Connection client, ProtocolViolation violation, ByteBuf in, int start, int end) {
@@ -230,7 +227,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
   @Override
   public void ping(ByteBuf in, int start, int length) {
     if (output.isAboveSoft()) {
-      // Only the latest ping has to be answered (RFC 6455, section 5.5.3): the next ones will be.
+      // Only the latest ping needs a pong (RFC 6455, section 5.5.3), so a later one will get it.
       return;
     }
     ByteBuf out = betweenFrames();
@@ -287,7 +284,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
     schedulePing(now);
   }
 
-  // Output. The frames of a server are not masked, so those of one message are equal for all.
+  // Output. Server frames are not masked, so all receivers can share a message's frame.
 
   @Override
   @Nullable ByteBuf encode(
@@ -355,7 +352,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
     }
     collecting = -1;
     if (out.writerIndex() == start + HEADER_MIDDLE) {
-      // The only message could not be written after all, and an empty batch is illegal.
+      // The batch's only message was rolled back, and an empty batch is illegal.
       out.writerIndex(start);
     } else {
       complete(out, start, HEADER_MIDDLE, FINAL | opcode());
@@ -391,15 +388,16 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
         && payloadHint + 256 <= terms.deflateMax();
   }
 
-  /** Does as the other method for a frame of which all is there. */
+  /** Writes the header of a frame whose whole payload is in the buffer. */
   static void complete(ByteBuf out, int start, int reserved, int first) {
     complete(out, start, reserved, first, 0);
   }
 
   /**
-   * Writes the header of a frame whose payload is there, and closes the gap where it is shorter.
+   * Writes a frame's header before its payload, and moves the payload if the header's size differs
+   * from the reserved space.
    *
-   * @param more the octets of the payload that follow in another buffer
+   * @param more the payload bytes that follow in another buffer
    */
   static void complete(ByteBuf out, int start, int reserved, int first, int more) {
     int written = out.writerIndex() - start - reserved;
@@ -425,7 +423,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
     return 0;
   }
 
-  /** WebSocket has no way for a client to say so. */
+  /** A WebSocket client cannot announce a size limit. */
   @Override
   int peerMax() {
     return Integer.MAX_VALUE;
@@ -439,7 +437,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
           ? SharedKinds.fragments(format.ordinal(), isDeflated(payloadHint))
           : SharedKinds.webSocket(format.ordinal(), isDeflated(payloadHint));
     }
-    // The separator of text is each client's choice.
+    // Each client chooses the separator of text batches.
     return format.isText() ? SharedKinds.NONE : SharedKinds.batched(format.ordinal());
   }
 

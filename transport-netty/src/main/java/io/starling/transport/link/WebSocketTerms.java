@@ -3,14 +3,14 @@ package io.starling.transport.link;
 import io.starling.wamp.message.SerializerFormat;
 
 /**
- * What client and router agreed upon in the WebSocket upgrade.
+ * The parameters negotiated in the WebSocket handshake.
  *
  * @param format the serializer
  * @param batched whether WebSocket messages hold batches of WAMP messages
  * @param compression whether messages may be compressed, and how the client does it
- * @param deflateMin the size from which the router compresses messages
- * @param deflateMax the size up to which it does: the client's window, since a message that is not
- *     longer refers to nothing beyond it
+ * @param deflateMin the smallest message that the router compresses
+ * @param deflateMax the largest one: the client's window size, because such a message cannot refer
+ *     beyond the window
  */
 public record WebSocketTerms(
     SerializerFormat format,
@@ -19,13 +19,13 @@ public record WebSocketTerms(
     int deflateMin,
     int deflateMax) {
 
-  /** How the client compresses messages. The router always compresses each for itself. */
+  /** How the client compresses messages. The router never uses context takeover. */
   public enum Compression {
-    /** Nobody compresses anything. */
+    /** No compression. */
     NONE,
-    /** Each message for itself. */
+    /** Each message is compressed independently. */
     EACH_MESSAGE,
-    /** A message may refer to what was in earlier ones (context take-over). */
+    /** A message may refer to earlier ones (context takeover). */
     CONTINUED
   }
 

@@ -1,5 +1,5 @@
 /**
- * Connections: framing on one side, the router's links on the other.
+ * Client connections, which convert between framed bytes and the router's messages.
  *
  * <p>Start here: {@link io.starling.transport.link.NettyLoop}, {@link
  * io.starling.transport.link.ClientLink}, {@link io.starling.transport.link.WebSocketDecoder}.
