@@ -1,9 +1,6 @@
 package io.starling.router.heap;
 
-/**
- * A session, a pending login or a holder in a realm, which pays for the memory that the node keeps
- * for it.
- */
+/** Pays for memory that the node keeps for a session, a pending login or a realm's data. */
 public interface Account {
 
   /** Charges bytes. Returns false, and charges nothing, if the account has no room for them. */

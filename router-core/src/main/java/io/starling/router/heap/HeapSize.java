@@ -54,7 +54,7 @@ public final class HeapSize {
   private static final int EMPTY_LIST = 24;
   private static final int EMPTY_MAP = 32 + 6 * REFERENCE;
 
-  /** The smallest array behind a list or map that is not empty. */
+  /** The smallest backing array of a non-empty list or map. */
   private static final int TABLE = 10 * REFERENCE;
 
   /** A reference, with the spare capacity of a growing list. */

@@ -45,7 +45,6 @@ public final class Lease<T> {
     return of(value, -overhead, account);
   }
 
-  /** Returns the value. */
   public T value() {
     return value;
   }

@@ -55,7 +55,7 @@ public final class NodeMemory {
       return limitWithout(0);
     }
 
-    /** Returns the {@link #limit} if so many more bytes of the total are not available. */
+    /** Returns the {@link #limit} as if the other pools used this many more bytes. */
     public long limitWithout(long bytes) {
       long ofOthers = total.get() - (isInTotal ? used.get() : 0);
       return Math.clamp(capacity - bytes - ofOthers, size / 4, size);

@@ -15,7 +15,6 @@ public final class RemoteRouteMemory {
   private volatile long bytes;
   private boolean isReleased;
 
-  /** Creates an unused share of a pool. */
   public RemoteRouteMemory(NodeMemory.Pool pool) {
     this.pool = pool;
   }

@@ -22,7 +22,6 @@ public final class UserShares {
   /** A user who held the most when they last added something. */
   private String largest = "";
 
-  /** Creates shares of which nothing is held. */
   public UserShares() {}
 
   /** Records an amount that a user has taken, or has released if it is negative. */

@@ -64,12 +64,10 @@ public final class UserTurns<T> {
     return item;
   }
 
-  /** Returns whether no item is queued. */
   public boolean isEmpty() {
     return size == 0;
   }
 
-  /** Returns the number of items. */
   public int size() {
     return size;
   }

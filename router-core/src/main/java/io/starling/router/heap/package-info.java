@@ -1,5 +1,5 @@
 /**
- * Measures what the node keeps in memory, and charges it to whoever caused it.
+ * Measures what the node keeps in memory, and charges it to the responsible account.
  *
  * <p>Start here: a {@code Lease} holds a value that {@code HeapSize} has measured and an {@code
  * Account} has paid for.

@@ -1,19 +1,19 @@
 package io.starling.router.quota;
 
-/** What is left of a rate. Time that goes back, by a little, does no harm. */
+/** A token bucket. It tolerates small backward steps in time. */
 interface Bucket {
 
   /**
-   * Takes something if at least one unit is left.
+   * Takes a cost, if at least one unit is left.
    *
-   * @return 0, or how many nanoseconds it takes until a unit is left
+   * @return 0 if it was taken, otherwise the nanoseconds until a unit is available
    */
   long take(Rate rate, long now, long cost);
 
   /**
-   * Takes something in any case.
+   * Takes a cost even if the bucket is empty.
    *
-   * @return how many nanoseconds it takes until a unit is left
+   * @return the nanoseconds until a unit is available
    */
   long charge(Rate rate, long now, long cost);
 }

@@ -4,20 +4,20 @@ import io.starling.router.port.Resource;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * How many of each resource somebody has on all loops.
+ * The resource counts of a user, address or realm, across all loops.
  *
  * <p>Threads: safe for all.
  */
-@SuppressWarnings("EnumOrdinal") // Places of an array that is never stored.
+@SuppressWarnings("EnumOrdinal") // Indexes of an array that is never stored.
 final class Counts {
 
   private final AtomicIntegerArray counts = new AtomicIntegerArray(Resource.values().length);
 
   /**
-   * Takes some, as far as there is room.
+   * Takes as many of the wanted units as the limit allows.
    *
-   * @param max the most that there may be; 0 for no limit
-   * @return how many were taken
+   * @param max the limit, or 0 for none
+   * @return the number taken
    */
   int enter(Resource resource, long max, int wanted) {
     int i = resource.ordinal();
@@ -37,12 +37,11 @@ final class Counts {
     }
   }
 
-  /** Gives some back. */
+  /** Releases units. */
   void leave(Resource resource, int number) {
     counts.addAndGet(resource.ordinal(), -number);
   }
 
-  /** Returns how many there are. */
   int get(Resource resource) {
     return counts.get(resource.ordinal());
   }

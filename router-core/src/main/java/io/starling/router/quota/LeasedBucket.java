@@ -1,8 +1,8 @@
 package io.starling.router.quota;
 
 /**
- * A loop's part of a bucket that all loops share: it takes a lease at a time and spends it by
- * itself, so that loops do not meet for each message.
+ * A loop's part of a shared token bucket. It takes tokens in batches and spends them locally, so
+ * that loops do not contend for each message.
  *
  * <p>Threads: belongs to one loop.
  */

@@ -3,9 +3,9 @@ package io.starling.router.quota;
 import io.starling.router.port.Resource;
 
 /**
- * A loop's part of the open calls of a realm: calls come and go with messages, so that a loop takes
- * and gives back several places at a time. Together loops never have more than the maximum; what
- * they hold unused is at most an eighth of it.
+ * A loop's part of a realm's limit on open calls. The count changes with most messages, so a loop
+ * takes and releases slots in batches. Together, the loops never exceed the limit, and at most an
+ * eighth of it is held unused.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -23,7 +23,7 @@ final class LeasedCalls {
     this.loops = loops;
   }
 
-  /** Takes a place; false when there is none. */
+  /** Takes a slot, or returns false if none is free. */
   boolean enter(long max) {
     if (free == 0) {
       free = shared.enter(Resource.CALLS, max, Math.max(1, places(max)));
@@ -35,7 +35,7 @@ final class LeasedCalls {
     return true;
   }
 
-  /** Gives places back. */
+  /** Releases slots. */
   void leave(long max, int number) {
     free += number;
     int most = places(max);
@@ -45,13 +45,13 @@ final class LeasedCalls {
     }
   }
 
-  /** Gives back all that is not used. */
+  /** Returns all unused slots to the realm. */
   void giveBack() {
     shared.leave(Resource.CALLS, free);
     free = 0;
   }
 
-  /** Returns how many are taken at a time; a loop holds at most twice as many. */
+  /** Returns the batch size. A loop holds at most twice as many unused slots. */
   private int places(long max) {
     if (loops == 1) {
       return 0;

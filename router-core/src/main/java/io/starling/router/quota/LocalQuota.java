@@ -29,10 +29,10 @@ public final class LocalQuota {
   private Terms terms;
 
   /**
-   * Makes the limits of a realm on a loop.
+   * Creates the limits of a realm on a loop.
    *
-   * @param addresses what was taken by address, in all realms
-   * @param quotas what the realm says
+   * @param addresses the usage of each client address, across all realms
+   * @param quotas the realm's configured limits
    */
   public LocalQuota(Loop loop, RealmQuota realm, Parties addresses, Quotas quotas) {
     this.loop = loop;
@@ -49,9 +49,9 @@ public final class LocalQuota {
   }
 
   /**
-   * Takes up what the realm says now: it counts for the next message.
+   * Applies the realm's limits, starting with the next message.
    *
-   * @return whether it says something else
+   * @return whether they have changed
    */
   public boolean setQuotas(Quotas quotas) {
     if (terms.quotas().equals(quotas.over(loop.limits().quotas()))) {
@@ -90,9 +90,9 @@ public final class LocalQuota {
   }
 
   /**
-   * Begins to measure what a session takes.
+   * Starts to track a session's usage.
    *
-   * @param address where its client is, or null when that is not known
+   * @param address the client's address, or null if it is unknown
    * @param ofGroups the limits of its groups
    */
   public SessionQuota open(Peer peer, @Nullable String address, Quotas ofGroups) {

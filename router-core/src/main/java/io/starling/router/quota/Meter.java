@@ -3,15 +3,15 @@ package io.starling.router.quota;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Quota.Unit;
 
-/** One rate that a session's messages are measured by. */
+/** One rate limit on a session's messages, with its bucket. */
 record Meter(Quota quota, Rate rate, Bucket bucket) {
 
-  /** Takes a message; see {@link Bucket#take}. */
+  /** Charges a message if the rate allows it; see {@link Bucket#take}. */
   long take(long now, long payload) {
     return isFree(payload) ? 0 : bucket.take(rate, now, cost(payload));
   }
 
-  /** Takes a message in any case; see {@link Bucket#charge}. */
+  /** Charges a message unconditionally; see {@link Bucket#charge}. */
   long charge(long now, long payload) {
     return isFree(payload) ? 0 : bucket.charge(rate, now, cost(payload));
   }

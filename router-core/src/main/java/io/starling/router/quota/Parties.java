@@ -4,8 +4,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Users or addresses that have sessions, or had some and still owe something: whoever comes back at
- * once finds no bucket that is full again.
+ * The usage of each user or address. An entry outlives its sessions until its buckets have
+ * refilled, so reconnecting does not reset a rate limit.
  *
  * <p>Threads: safe for all.
  */
@@ -27,18 +27,18 @@ public final class Parties {
   }
 
   /**
-   * Takes a session away.
+   * Removes a session.
    *
-   * @return how many nanoseconds later {@link #forget} has to be called, 0 when it has not
+   * @return the nanoseconds after which {@link #forget} must be called, or 0 if it need not be
    */
   long leave(Party party, long now) {
     return drop(party, 1, now);
   }
 
   /**
-   * Forgets a party that has no session and owes nothing.
+   * Removes a party if it has no session and its buckets are full.
    *
-   * @return how many nanoseconds later this has to be called again, 0 when it has not
+   * @return the nanoseconds after which this must be called again, or 0 if it need not be
    */
   long forget(Party party, long now) {
     return drop(party, 0, now);
@@ -64,7 +64,6 @@ public final class Parties {
     return later[0];
   }
 
-  /** Returns the number of parties. */
   public int size() {
     return parties.size();
   }

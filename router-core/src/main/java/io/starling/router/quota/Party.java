@@ -1,7 +1,7 @@
 package io.starling.router.quota;
 
 /**
- * What all sessions of one user of a realm, or of one client address, have taken together.
+ * The combined usage of all sessions of a realm's user, or of a client address.
  *
  * <p>Threads: safe for all; {@link #sessions} is guarded by {@link Parties}.
  */
@@ -12,10 +12,10 @@ final class Party {
   final SharedBucket bytes;
   final Counts counts = new Counts();
 
-  /** The sessions that take part. */
+  /** The number of open sessions. */
   int sessions;
 
-  /** Whether a timer will try to forget it. Guarded like {@link #sessions}. */
+  /** Whether a timer will try to remove it. Guarded like {@link #sessions}. */
   boolean hasTimer;
 
   Party(String name, long now) {
@@ -24,7 +24,7 @@ final class Party {
     this.bytes = new SharedBucket(now);
   }
 
-  /** Returns how many nanoseconds it takes until it is as if it were new. */
+  /** Returns the nanoseconds until both buckets are full. */
   long untilFull(long now) {
     return Math.max(messages.untilFull(now), bytes.untilFull(now));
   }

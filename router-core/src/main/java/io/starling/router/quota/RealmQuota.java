@@ -1,7 +1,7 @@
 package io.starling.router.quota;
 
 /**
- * What all sessions of a realm have taken together, and each of its users.
+ * The usage of a realm as a whole, and of each of its users.
  *
  * <p>Threads: safe for all.
  */
@@ -17,12 +17,6 @@ public final class RealmQuota {
   final Counts counts = new Counts();
   final int loops;
 
-  /**
-   * Makes the quota of a realm without sessions.
-   *
-   * @param loops the number of loops
-   * @param now the present time
-   */
   public RealmQuota(int loops, long now) {
     this.loops = loops;
     this.messages = new SharedBucket(now);

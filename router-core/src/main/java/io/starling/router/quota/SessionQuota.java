@@ -14,15 +14,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one session takes of what itself, its user, its realm and its address may. A session has
- * none if neither its realm nor its groups have such limits.
+ * Charges a session's usage to the limits of the session, its address, its user and its realm. A
+ * session has none if neither its realm nor its groups have such limits.
  *
- * <p>The narrowest limit is asked first. What it has given is not taken back when a wider one
- * refuses, so that nobody uses up a realm's share with messages that are refused anyway.
+ * <p>The narrowest limit is checked first, so that refused messages cannot use up a realm's share.
+ * Its tokens are not refunded if a wider limit refuses.
  *
  * <p>Threads: belongs to the session's home loop.
  */
-@SuppressWarnings("EnumOrdinal") // Places of an array that is never stored.
+@SuppressWarnings("EnumOrdinal") // Indexes of an array that is never stored.
 public final class SessionQuota extends Timer {
 
   /** One host can have all addresses of an IPv6 /64 network. */
@@ -36,8 +36,8 @@ public final class SessionQuota extends Timer {
   private final @Nullable Party address;
 
   /**
-   * Where numbers are counted for the address; null without a limit, which only the node can have:
-   * loops would share the counts for nothing.
+   * Null if addresses have no count limit, to avoid needless contention between loops. Only the
+   * node can set such a limit.
    */
   private final @Nullable Counts addressCounts;
 
@@ -47,17 +47,14 @@ public final class SessionQuota extends Timer {
   private final OwnBucket refusedBytes;
   private final int[] held = new int[Resource.values().length];
 
-  /** The terms of the realm from which {@link #terms} follow. */
+  /** The realm's terms from which {@link #terms} were derived. */
   private Terms realmTerms;
 
   private Terms terms;
   private Meter[] meters = {};
   private Meter[] floods = {};
 
-  /**
-   * Whether open calls are counted for address, user and realm: that would cost each call
-   * something.
-   */
+  /** Whether open calls are counted per address, user and realm, which adds a cost to each call. */
   private boolean countsCalls;
 
   SessionQuota(LocalQuota realm, Peer peer, @Nullable String address, Quotas ofGroups) {
@@ -101,12 +98,12 @@ public final class SessionQuota extends Timer {
 
   // ------------------------------------------------------------------------------- messages
 
-  /** Takes up what has changed; without it that happens with the next message. */
+  /** Applies changed limits now, instead of at the next message. */
   public void refresh() {
     terms();
   }
 
-  /** Returns the terms that hold now: an object of their own for as long as they stay. */
+  /** Returns the current terms, which remain the same object until they change. */
   private Terms terms() {
     Terms present = realm.terms();
     if (!realmTerms.equals(present)) {
@@ -160,10 +157,10 @@ public final class SessionQuota extends Timer {
   }
 
   /**
-   * Counts a message that is above a rate.
+   * Counts a message that exceeds a rate limit.
    *
    * @param payload bytes
-   * @return the rate that is exceeded many times, for which the session has to end, or null
+   * @return the limit if it is exceeded so far that the session must end, otherwise null
    */
   public @Nullable LimitExceeded flood(long payload) {
     long now = realm.loop.now();
@@ -177,10 +174,10 @@ public final class SessionQuota extends Timer {
   }
 
   /**
-   * Takes a message, or delays those that follow.
+   * Charges a message. In delay mode, an exceeded rate pauses reading instead of refusing it.
    *
    * @param payload bytes
-   * @return the limit for which it has to be refused, or null
+   * @return the limit that refuses the message, or null
    */
   public @Nullable LimitExceeded take(long payload) {
     LimitExceeded tooLarge = tooLarge(payload);
@@ -194,7 +191,7 @@ public final class SessionQuota extends Timer {
     return takeRates(realm.loop.now(), payload);
   }
 
-  /** Takes a request that is not a message, and so cannot be delayed. Returns as {@link #take}. */
+  /** Like {@link #take}, for a request that is not a message, and so cannot be delayed. */
   public @Nullable LimitExceeded takeRequest(long now) {
     refresh();
     return takeRates(now, 0);
@@ -211,9 +208,9 @@ public final class SessionQuota extends Timer {
   }
 
   /**
-   * Takes a message that is not refused; those that follow pay for it.
+   * Charges a message that cannot be refused. Later messages pay its debt.
    *
-   * @return whether they will be refused
+   * @return whether later messages will be refused
    */
   public boolean charge(long payload) {
     boolean delay = terms().delay;
@@ -229,7 +226,7 @@ public final class SessionQuota extends Timer {
     return over && !delay;
   }
 
-  /** Returns the limit for which a message is too large, or null. */
+  /** Returns the exceeded payload size limit, or null. */
   public @Nullable LimitExceeded tooLarge(long payload) {
     long max = terms().payloadSize;
     if (max == 0 || payload <= max) {
@@ -266,7 +263,7 @@ public final class SessionQuota extends Timer {
 
   // ------------------------------------------------------------------------------- numbers
 
-  /** Takes one more of something; returns the limit for which that is refused, or null. */
+  /** Takes one more of a resource. Returns the exceeded limit, or null. */
   public @Nullable LimitExceeded enter(Resource resource) {
     Terms now = terms();
     if (resource == Resource.CALLS && !countsCalls) {
@@ -281,7 +278,9 @@ public final class SessionQuota extends Timer {
     return null;
   }
 
-  /** Takes one where each has room for it, otherwise none; returns who has not, or null. */
+  /**
+   * Takes one from the address, user and realm, or from none. Returns the exceeded limit, or null.
+   */
   private @Nullable Quota reached(Resource resource, Terms now) {
     if (addressCounts != null
         && addressCounts.enter(resource, now.max(resource.perAddress()), 1) == 0) {
@@ -300,7 +299,7 @@ public final class SessionQuota extends Timer {
     return userHasRoom ? resource.perRealm() : resource.perUser();
   }
 
-  /** Counts what the session had before there were limits; that is not refused. */
+  /** Counts resources that the session held before the limits applied, and never refuses them. */
   public void adopt(Resource resource, int number) {
     held[resource.ordinal()] += number;
     if (resource != Resource.CALLS || countsCalls) {
@@ -316,7 +315,7 @@ public final class SessionQuota extends Timer {
     realm.realm.counts.enter(resource, 0, number);
   }
 
-  /** Gives one back. */
+  /** Releases one of a resource. */
   public void leave(Resource resource) {
     leave(resource, 1);
   }
@@ -339,7 +338,7 @@ public final class SessionQuota extends Timer {
     realm.leaveRealm(resource, number);
   }
 
-  /** Gives everything back: the session has ended, or there are no limits any more. */
+  /** Releases everything, because the session has ended or this quota no longer applies. */
   public void end() {
     if (isScheduled()) {
       realm.loop.timers().cancel(this);
@@ -358,7 +357,7 @@ public final class SessionQuota extends Timer {
     forgetLater(parties, party, parties.leave(party, realm.loop.now()));
   }
 
-  /** What is owed keeps a party that has no sessions. */
+  /** Removes a party without sessions once its buckets have refilled. */
   private void forgetLater(Parties parties, Party party, long nanos) {
     if (nanos > 0) {
       Timer timer =

@@ -32,10 +32,7 @@ final class SharedBucket implements Bucket {
     return rate.untilUnit(after, now);
   }
 
-  /**
-   * Returns how many nanoseconds it takes until nothing of what was taken is owed; 0 when it is
-   * full.
-   */
+  /** Returns the nanoseconds until the bucket is full, or 0. */
   long untilFull(long now) {
     return Math.max(0, paid.get() - now);
   }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The limits of a realm or its groups, made ready to be asked for each message. Immutable. */
-@SuppressWarnings("EnumOrdinal") // An array is asked faster than a map, for each message.
+/** The limits of a realm or its groups, precomputed for per-message checks. Immutable. */
+@SuppressWarnings("EnumOrdinal") // An array is faster than a map, and each message reads it.
 final class Terms {
 
   private final Quotas quotas;
@@ -24,13 +24,13 @@ final class Terms {
   /** Whether messages above a rate are delayed. */
   final boolean delay;
 
-  /** The most bytes of a payload, 0 for no limit. */
+  /** The maximum payload size in bytes, or 0 for no limit. */
   final long payloadSize;
 
   /**
-   * A rate of one session that nobody honest comes near.
+   * A per-session rate that no well-behaved client approaches.
    *
-   * @param quota what is told to be exceeded
+   * @param quota the limit that is reported as exceeded
    */
   record Flood(Quota quota, Rate rate) {}
 
@@ -67,7 +67,7 @@ final class Terms {
     return rates[quota.ordinal()];
   }
 
-  /** Returns what ends a session, for messages and for bytes. */
+  /** Returns the message and byte rates above which a session is closed. */
   List<Flood> floods() {
     return floods;
   }
@@ -81,7 +81,7 @@ final class Terms {
     return quotas;
   }
 
-  /** Returns whether there is nothing but limits of what single sessions have. */
+  /** Returns whether the only limits are on a single session's resource counts. */
   boolean isFree() {
     boolean counted = false;
     for (Resource resource : Resource.values()) {
@@ -90,7 +90,7 @@ final class Terms {
     return !counted && Arrays.stream(rates).allMatch(Objects::isNull) && payloadSize == 0;
   }
 
-  /** Returns whether a number of something is bounded of an address. */
+  /** Returns whether any resource count is limited per address. */
   boolean countsAddresses() {
     for (Resource resource : Resource.values()) {
       if (max(resource.perAddress()) > 0) {
@@ -100,7 +100,7 @@ final class Terms {
     return false;
   }
 
-  /** Returns whether something is bounded of several sessions together. */
+  /** Returns whether a resource is limited per address, user or realm. */
   boolean counts(Resource resource) {
     return max(resource.perAddress()) > 0
         || max(resource.perUser()) > 0

@@ -1,11 +1,11 @@
 /**
- * How much clients may take: rates, and numbers of what they have at a time.
+ * Limits on clients' message rates and resource counts.
  *
- * <p>Start here: {@code LocalQuota} has the limits of a realm on one loop, {@code SessionQuota}
- * what one session takes of them, {@code Rate} the arithmetic.
+ * <p>Start here: {@code LocalQuota} has a realm's limits on one loop, {@code SessionQuota} one
+ * session's usage, and {@code Rate} the arithmetic.
  *
- * <p>Threads: what belongs to a session or to a realm on one loop is confined to that loop; users,
- * realms and addresses are shared by loops, without locks.
+ * <p>Threads: a session's state and a realm's per-loop state are confined to their loop. The loops
+ * share the usage of users, realms and addresses without locks.
  */
 @NullMarked
 package io.starling.router.quota;

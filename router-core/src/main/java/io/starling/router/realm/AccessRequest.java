@@ -126,9 +126,7 @@ public record AccessRequest(
         : null;
   }
 
-  /**
-   * Returns the arguments with which an authorizer is asked about the session with these details.
-   */
+  /** Returns the authorizer's arguments for this request, given the session's details. */
   public Payload toArguments(Map<String, @Nullable Object> session) {
     Uri room = room();
     String verb = action.name().toLowerCase(Locale.ROOT);
@@ -152,7 +150,7 @@ public record AccessRequest(
     return Payload.of(values, Map.of());
   }
 
-  /** Returns about how many bytes the options take. */
+  /** Returns the approximate size of the options, in bytes. */
   public long optionBytes() {
     return options.isEmpty() ? 0 : HeapSize.of(options);
   }

@@ -20,18 +20,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the router's own ERROR messages: one positional argument, a text for people. */
+/** Creates the router's own ERROR messages. Their one positional argument is for humans. */
 public final class Errors {
 
   /** The text of errors that a stopping router sends. */
   public static final String STOPS = "the router is stopping";
 
-  /** Tells programs whether a callee may have carried out a call that has failed. */
+  /** The keyword that shows whether a callee may have executed a failed call. */
   private static final String DISPATCHED = "dispatched";
 
   private Errors() {}
 
-  /** Returns the answer to a call that no callee was given: it may be made again. */
+  /** Returns the error for a call that reached no callee, and so is safe to retry. */
   public static Error notDispatched(long request, Uri error, String text) {
     return new Error(
         MessageType.CALL,
@@ -41,7 +41,7 @@ public final class Errors {
         Payload.of(List.of(text), Map.of(DISPATCHED, "no")));
   }
 
-  /** Returns what is told of a call that a callee was given, who may have carried it out. */
+  /** Returns the error payload for a call that a callee received and may have executed. */
   public static Payload dispatchedUnknown(String text) {
     return Payload.of(List.of(text), Map.of(DISPATCHED, "unknown"));
   }
@@ -58,7 +58,7 @@ public final class Errors {
         requestType, request, ErrorDetails.DEFAULT, uri(limitExceeded), payload(limitExceeded));
   }
 
-  /** Returns the error that tells of a limit. */
+  /** Returns the error URI for an exceeded limit. */
   public static Uri uri(LimitExceeded limitExceeded) {
     return switch (limitExceeded.quota().unit()) {
       case MESSAGES, BYTES -> WampUris.RATE_LIMITED;
@@ -67,7 +67,7 @@ public final class Errors {
     };
   }
 
-  /** Returns what is told of a limit: a text for people, and the limit for programs. */
+  /** Returns the error payload for an exceeded limit: a message, and the limit as keywords. */
   public static Payload payload(LimitExceeded limitExceeded) {
     Map<String, Object> kwargs = new LinkedHashMap<>();
     kwargs.put("limit", limitExceeded.quota().key());
@@ -78,17 +78,15 @@ public final class Errors {
     return Payload.of(List.of(limitExceeded.text()), kwargs);
   }
 
-  /** Returns the refusal of a request. */
   public static Error of(MessageType requestType, long request, Uri error, String text) {
     return of(requestType, request, error, Payload.of(text));
   }
 
-  /** Returns the refusal of a request, with more than a text. */
   public static Error of(MessageType requestType, long request, Uri error, Payload payload) {
     return new Error(requestType, request, ErrorDetails.DEFAULT, error, payload);
   }
 
-  /** Returns the answer to a request that a session no longer takes; null if it has no answer. */
+  /** Returns the error for a request to a closing session, or null if the message has no reply. */
   public static @Nullable Error unavailable(Message message, String reason) {
     return switch (message) {
       case Call call -> notDispatched(call.request(), WampUris.UNAVAILABLE, reason);

@@ -48,7 +48,6 @@ public interface Inquiry {
     return 0;
   }
 
-  /** Returns one of the requests. */
   AccessRequest request(int index);
 
   /** Takes the decisions in order, and returns whether the next one is still needed. */

@@ -15,10 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The decisions on rights in one realm, remembered per loop as long as the realm's version stays
- * the same. The memory is a table in which newer decisions replace older ones; where that happens
- * often it becomes larger, up to {@value #PLACES_MAX} places. An authorizer that fails is a denial,
- * which is not remembered.
+ * Caches a realm's access decisions on one loop, until the version of its permissions changes. New
+ * decisions evict old ones, and frequent evictions grow the table, up to {@value #PLACES_MAX}
+ * slots. An authorizer failure is a denial, which is not cached.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -62,7 +61,6 @@ public final class Permissions {
   private boolean grantsDisclosure;
   private boolean failureLogged;
 
-  /** Makes the memory for a realm on a loop. */
   public Permissions(Uri realm, RealmRights rights) {
     this.realm = realm;
     this.rights = rights;
@@ -78,7 +76,7 @@ public final class Permissions {
     }
   }
 
-  /** Returns null when a subject may do something, else the error that tells why not. */
+  /** Returns the error that refuses an action, or null if it is allowed. */
   public @Nullable Uri refusal(Rights subject, Action action, Uri uri, MatchPolicy match) {
     try {
       return allows(subject, action, uri, match) ? null : WampUris.NOT_AUTHORIZED;
@@ -89,8 +87,8 @@ public final class Permissions {
   }
 
   /**
-   * Returns whether a subject is told of everything by what it calls or subscribes to: it was
-   * granted that by name, or somebody outside has allowed just that, or there is no security.
+   * Returns whether a subject gets the unfiltered output of a meta procedure or topic. A client
+   * needs a grant that names the URI, a dynamic authorizer's approval, or a realm without security.
    */
   boolean seesAll(Rights subject, Action action, Uri by) {
     return holds(
@@ -103,8 +101,7 @@ public final class Permissions {
   }
 
   /**
-   * Returns whether a subject may use some of what a pattern matches. Not remembered: it is for
-   * lists.
+   * Returns whether a subject may use any URI of a pattern. Not cached, because it is for listings.
    */
   boolean mayUse(Rights subject, Action action, Uri uri, MatchPolicy match) {
     return holds(() -> isOpen() || rights.allowSome(subject, action, uri, match));
@@ -116,7 +113,7 @@ public final class Permissions {
         && holds(() -> isOpen() || rights.allowByName(subject, Action.CALL, procedure));
   }
 
-  /** Returns {@link RealmRights#missingGrant}; not remembered. */
+  /** Returns {@link RealmRights#missingGrant}; not cached. */
   @Nullable String missingGrant(Rights subject, Action action, Uri uri, MatchPolicy match) {
     try {
       return rights.missingGrant(subject, action, uri, match);
@@ -132,7 +129,7 @@ public final class Permissions {
         && holds(() -> !isOpen() && decide(subject, action, uri, MatchPolicy.EXACT).disclosed());
   }
 
-  /** Returns whether a subject may replace the registrations of others; not remembered. */
+  /** Returns whether a subject may replace the registrations of others; not cached. */
   boolean mayReplace(Rights subject, Uri uri, MatchPolicy match) {
     return holds(() -> isOpen() || rights.has(subject, Privilege.FORCE_REREGISTER, uri, match));
   }
@@ -141,14 +138,14 @@ public final class Permissions {
     return holds(() -> rights.isInGroup(subject, group));
   }
 
-  /** Returns another number when rights have changed. */
+  /** Returns a version that changes with the permissions. */
   long version() {
     return rights.version();
   }
 
   /**
-   * Returns whether a subject may end a session, or what belongs to it, as far as that one is
-   * concerned.
+   * Returns whether a subject may end a session or its routes. Administrators are protected from
+   * other users.
    */
   public boolean mayEnd(Rights subject, Rights of) {
     return mayEndAll(subject) || holds(() -> !rights.isAdministrator(of));
@@ -169,7 +166,7 @@ public final class Permissions {
     }
   }
 
-  /** The first failure of a version is logged; an authorizer that is down fails for everybody. */
+  /** Logs only the first failure per version, because a broken authorizer fails every request. */
   private void logFailure(RuntimeException failure) {
     if (!failureLogged) {
       failureLogged = true;
@@ -184,7 +181,7 @@ public final class Permissions {
     return isOpen() || decide(subject, action, uri, match).access() == Access.ALLOW;
   }
 
-  /** Returns whether everything is allowed; what was decided under another version is forgotten. */
+  /** Returns whether everything is allowed. Clears the cache first if the version has changed. */
   private boolean isOpen() {
     long current = rights.version();
     if (current != version || !versionKnown) {
@@ -193,7 +190,7 @@ public final class Permissions {
     return open;
   }
 
-  /** Forgets what was decided under another version. */
+  /** Clears the cache for a new version. */
   private void begin(long current) {
     versionKnown = false;
     open = rights.allowEverything();
@@ -243,7 +240,9 @@ public final class Permissions {
     return second != null && second.isFor(subject, action, uri, match) ? second : null;
   }
 
-  /** Each decision has a choice of two places; the one that was there longer gives way. */
+  /**
+   * Two-way set associative: a decision takes its own slot, and moves the occupant to the other.
+   */
   private void remember(Entry decision) {
     int place = place(decision.hash());
     Entry present = decisions[place];

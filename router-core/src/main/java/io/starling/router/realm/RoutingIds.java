@@ -13,13 +13,13 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids of a realm, its subscriptions and its registrations: 53 bits of a keyed hash of realm,
- * kind, match and URI, so that all nodes of a cluster find the same id without asking each other.
- * On a collision the hash is taken again with the next number.
+ * Derives the ids of a realm, its subscriptions and its registrations. An id is 53 bits of an HMAC
+ * of realm, kind, match policy and URI, so all nodes compute the same id without coordination. A
+ * collision is rehashed with a counter.
  */
 public final class RoutingIds {
 
-  /** The realm's id, and the key that it follows from. */
+  /** The realm's id, and the key that it was derived from. */
   private static final class OwnId {
     final byte[] key;
     final long id;
@@ -35,17 +35,17 @@ public final class RoutingIds {
   private volatile @Nullable OwnId ownId;
 
   /**
-   * Makes the ids of a realm.
+   * Creates the ids of a realm.
    *
-   * @param secret the same on all nodes that shall find the same ids. It must be cheap, and changes
-   *     once if a node joins its cluster late
+   * @param secret supplies the key, which nodes must share to get the same ids. It must be cheap,
+   *     and changes once if a node joins its cluster late
    */
   public RoutingIds(Supplier<byte[]> secret, Uri realm) {
     this.secret = secret;
     this.realm = realm;
   }
 
-  /** Returns the id of the realm itself, which a realm of the same name elsewhere does not have. */
+  /** Returns the realm's id. A realm of the same name in another cluster has a different one. */
   public long realm() {
     byte[] key = secret.get();
     OwnId known = ownId;
@@ -59,18 +59,18 @@ public final class RoutingIds {
   /**
    * Returns the id of a subscription.
    *
-   * @param isTaken whether another subscription has an id already
+   * @param isTaken tests whether another subscription has an id
    */
   public long subscription(MatchPolicy match, Uri uri, LongPredicate isTaken) {
     return idOf("SUBSCRIPTION " + match.wireName() + " " + uri.text(), isTaken);
   }
 
   /**
-   * Returns the id of a registration. Who registers anew gets another one, so that a late
-   * UNREGISTER of the old one does not end the new.
+   * Returns the id of a registration. Registering again yields a new id, so that a late UNREGISTER
+   * of the old registration does not end the new one.
    *
-   * @param order the place of its first callee
-   * @param isTaken whether another registration has an id already
+   * @param order its first callee's position among the callees of all nodes
+   * @param isTaken tests whether another registration has an id
    */
   public long registration(MatchPolicy match, Uri uri, long order, LongPredicate isTaken) {
     return idOf("REGISTRATION " + order + " " + match.wireName() + " " + uri.text(), isTaken);

@@ -28,13 +28,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a realm's settings and rights say about a request, for dealer and broker alike.
+ * Applies a realm's settings and permissions to requests, for the dealer and the broker.
  *
  * <p>Threads: belongs to one loop.
  */
 public final class Rules {
 
-  /** The realms that an event or a call has passed; without it, bridges would send it round. */
+  /** The realms that an event or a call has passed through. It prevents loops between bridges. */
   public static final String VIA = "x_via";
 
   /** Identifies the bridge entry that has copied a retained event. */
@@ -50,7 +50,6 @@ public final class Rules {
   private boolean hasBondyOptions;
   private @Nullable DynamicPermissions dynamic;
 
-  /** Makes the rules of a realm on a loop. */
   public Rules(Loop loop, RealmSettings settings, Permissions permissions) {
     this.loop = loop;
     this.permissions = permissions;
@@ -58,21 +57,17 @@ public final class Rules {
     setSettings(settings);
   }
 
-  /** Returns the settings. */
   public RealmSettings settings() {
     return settings;
   }
 
-  /** Sets other settings, which count from now on. */
   public void setSettings(RealmSettings settings) {
     this.settings = settings;
     this.disclosesByDefault = settings.compatibility().disclosesByDefault() && !forbidsDisclosure();
     this.hasBondyOptions = settings.compatibility().hasBondyOptions();
   }
 
-  /**
-   * Returns whether a session that works on so many invocations may get no more; this is counted.
-   */
+  /** Returns whether a callee has reached its limit of pending invocations, and counts that. */
   public boolean isBusy(Peer callee, int invocations) {
     long invocationsMax = callee.limit(Quota.PENDING_INVOCATIONS);
     boolean isBusy = invocationsMax > 0 && invocations >= invocationsMax;
@@ -82,17 +77,16 @@ public final class Rules {
     return isBusy;
   }
 
-  /** Says who decides on what the rights of the realm leave open, or null for nobody. */
+  /** Sets the dynamic authorizers, or null if the realm has none. */
   public void setDynamic(@Nullable DynamicPermissions dynamic) {
     this.dynamic = dynamic;
   }
 
-  /** Returns the limits. */
   public Limits limits() {
     return loop.limits();
   }
 
-  /** Returns whether a URI is well-formed for how it is matched, and not too long. */
+  /** Returns whether a URI is well-formed for its match policy, and not too long. */
   public boolean isValid(Uri uri, MatchPolicy match) {
     return isShortEnough(uri) && uri.isValid(match.rule(settings.strictUris()));
   }
@@ -109,10 +103,7 @@ public final class Rules {
     return isValid(uri, match) && !ReservedUris.contain(uri);
   }
 
-  /**
-   * Returns null when a session may do something, else the error that tells why not; a refusal is
-   * counted.
-   */
+  /** Returns the error that refuses an action, or null if it is allowed. Counts a refusal. */
   public @Nullable Uri refusal(Peer peer, Action action, Uri uri, MatchPolicy match) {
     if (action == Action.CALL && BuiltInProcedure.needsNoGrant(uri)) {
       return null;
@@ -146,12 +137,12 @@ public final class Rules {
     return dynamic == null ? null : dynamic.current(peer, action, uri, match);
   }
 
-  /** Returns what the grants say about an action on one URI. It counts no refusal. */
+  /** Returns the grants' decision on an action on one URI. It counts no refusal. */
   public Access decide(Peer peer, Action action, Uri uri) {
     return decide(peer, action, uri, MatchPolicy.EXACT);
   }
 
-  /** Returns what the grants say about an action on all URIs of a pattern. */
+  /** Returns the grants' decision on an action on all URIs of a pattern. */
   public Access decide(Peer peer, Action action, Uri uri, MatchPolicy match) {
     return permissions.access(peer.principal().rights(), action, uri, match);
   }
@@ -215,7 +206,7 @@ public final class Rules {
     return permissions.isInGroup(peer.principal().rights(), group);
   }
 
-  /** Returns another number when the realm's permissions have changed. */
+  /** Returns a version that changes with the realm's permissions. */
   public long rightsVersion() {
     return permissions.version();
   }
@@ -226,16 +217,16 @@ public final class Rules {
   }
 
   /**
-   * Returns what the router tells somebody of the realm.
+   * Returns the procedures and topics that the meta API may reveal to a peer.
    *
-   * @param action how: by a call, or by events
-   * @param by the procedure or topic that tells
+   * @param action CALL for a meta procedure, or SUBSCRIBE for a meta topic
+   * @param by that procedure or topic
    */
   public Visibility sight(Peer peer, Action action, Uri by) {
     return new Visibility(permissions, peer.principal().rights(), action, by);
   }
 
-  /** Returns whether somebody may end a session of this loop, or what belongs to it. */
+  /** Returns whether a subject may end a session of this loop, or its routes. */
   public boolean mayEnd(Rights subject, Peer session) {
     return settings.compatibility().protects(session.principal())
         ? permissions.mayEndAll(subject)
@@ -249,7 +240,7 @@ public final class Rules {
     }
   }
 
-  /** Returns whether a peer that asks to disclose somebody must be refused. */
+  /** Returns whether a request for disclosure must be refused. */
   public boolean forbidsDisclosure() {
     return settings.disclosure() == Disclosure.NEVER;
   }
@@ -264,7 +255,7 @@ public final class Rules {
     return hasBondyOptions;
   }
 
-  /** Returns whether a peer is disclosed, given what it wants itself. */
+  /** Returns whether a peer's identity is disclosed, given its own preference. */
   public boolean discloses(Peer peer, Action action, Uri uri, boolean wanted) {
     Decision asked = currentDecision(peer, action, uri, MatchPolicy.EXACT);
     return wanted
@@ -275,11 +266,11 @@ public final class Rules {
   }
 
   /**
-   * Returns whether a message breaks the rules of payload passthru mode, so that it ends here
-   * (WAMP, "Payload Passthru Mode"): the sender has to announce it, and the payload is one element,
-   * which is not looked at.
+   * Returns whether a message violates payload passthru mode, and reports the violation (WAMP,
+   * "Payload Passthru Mode"). The sender must have announced the mode, and the payload must be one
+   * element, which is not inspected.
    *
-   * @param where what the violation is told to be in, such as {@code CALL.Options}
+   * @param where the location for the error message, such as {@code CALL.Options}
    */
   public boolean endsForPassthru(
       Peer sender, Role role, @Nullable Passthru passthru, Message message, String where) {
@@ -302,14 +293,14 @@ public final class Rules {
     return false;
   }
 
-  /** Returns how far a caller or publisher is trusted, -1 when the realm does not say. */
+  /** Returns the trust level of a caller or publisher, or -1 if the realm assigns none. */
   public long trustLevel(@Nullable Peer peer) {
     return peer == null ? -1 : settings.routing().trustLevels().of(peer.principal());
   }
 
   /**
-   * Returns the custom attributes that receivers are told: those that this realm relays, and always
-   * the place in a trace.
+   * Returns the custom attributes for receivers: those that this realm relays, and always the trace
+   * context.
    */
   public Map<String, Object> relayed(Map<String, Object> attributes) {
     if (attributes.isEmpty()) {

@@ -6,8 +6,8 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 
 /**
- * What somebody is told of a realm by the router itself: everything to those who were granted the
- * telling by name; to others, such as those who may do anything but something, what they may use.
+ * Filters what the meta API reveals to a session. A grant that names the meta procedure or topic
+ * reveals everything. With a broader grant, a session sees only the URIs that it may use.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -18,10 +18,10 @@ public final class Visibility {
   private final boolean isOfAll;
 
   /**
-   * Makes the sight of somebody.
+   * Creates a subject's filter.
    *
-   * @param action how it is told: by a call, or by events
-   * @param by the procedure or topic that tells
+   * @param action CALL for a meta procedure, or SUBSCRIBE for a meta topic
+   * @param by that procedure or topic
    */
   Visibility(Permissions permissions, Rights whose, Action action, Uri by) {
     this.permissions = permissions;
@@ -29,18 +29,12 @@ public final class Visibility {
     this.isOfAll = permissions.seesAll(whose, action, by);
   }
 
-  /**
-   * Returns whether a procedure, or a pattern of them, may be known: who sees it may call or offer
-   * it.
-   */
+  /** Returns whether a procedure or pattern is visible. Permission to call or register suffices. */
   public boolean hasProcedure(Uri uri, MatchPolicy match) {
     return has(Action.CALL, Action.REGISTER, uri, match);
   }
 
-  /**
-   * Returns whether a topic, or a pattern of them, may be known: who sees it may subscribe or
-   * publish.
-   */
+  /** Returns whether a topic or pattern is visible. Permission to subscribe or publish suffices. */
   public boolean hasTopic(Uri uri, MatchPolicy match) {
     return has(Action.SUBSCRIBE, Action.PUBLISH, uri, match);
   }

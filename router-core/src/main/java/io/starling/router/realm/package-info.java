@@ -1,5 +1,5 @@
 /**
- * What dealer and broker share of a realm: rights, reserved names, ids.
+ * The parts of a realm that the dealer and broker share: permissions, reserved URIs and ids.
  *
  * <p>Start here: {@link io.starling.router.realm.Permissions}.
  */

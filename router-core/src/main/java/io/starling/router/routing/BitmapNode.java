@@ -5,8 +5,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a {@link PersistentMap} that tells keys apart by five bits of their hash, beginning at
- * its shift.
+ * A node of a {@link PersistentMap} that branches on five bits of the hash, starting at its shift.
  *
  * <pre>
  *     slots   key value key value ... node node
@@ -14,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *             order of their bits     order of their bits
  * </pre>
  *
- * <p>Below the last five bits there are {@link CollisionNode}s. A node other than the root has more
- * than one entry in it and below it: a map has one shape, whatever the order of its changes.
+ * <p>Below the last five bits there are {@link CollisionNode}s. Every subtree except the root has
+ * at least two entries, so a map's shape does not depend on the order of its changes.
  */
 final class BitmapNode<K, V> implements MapNode<K, V> {
 
@@ -151,7 +150,7 @@ final class BitmapNode<K, V> implements MapNode<K, V> {
     return withSlot(slot, left);
   }
 
-  /** Returns a node with two entries, for keys that no node above has told apart. */
+  /** Returns a node with two entries, whose keys have the same hash bits at all higher levels. */
   private static <K, V> MapNode<K, V> pair(
       K present, V presentValue, K key, V value, int hash, int shift) {
     if (shift >= SHIFT_END) {

@@ -5,12 +5,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys of a {@link PersistentMap} whose hashes are equal: a balanced search tree (AVL) in the
- * natural order of the keys. It is there because URIs with equal hashes are easily made: with a
- * list instead, whoever registers many of them would make changes of the table slow for all.
+ * The keys of a {@link PersistentMap} that have the same hash, as an AVL tree in their natural
+ * order. Colliding URIs are easy to craft, so with a list, one client could slow down the table's
+ * updates for everyone.
  *
- * <p>Keys that cannot be compared, or compare as equal without being it, share a node of the tree,
- * in which they are searched one by one.
+ * <p>Keys that are not comparable, or that compare as equal but are not equal, share a tree node
+ * and are searched linearly.
  */
 final class CollisionNode<K, V> implements MapNode<K, V> {
 
@@ -116,8 +116,7 @@ final class CollisionNode<K, V> implements MapNode<K, V> {
   }
 
   /**
-   * Returns one tree of two, all of whose keys are in order and whose heights differ by one at
-   * most.
+   * Joins two trees. All left keys precede all right keys, and the heights differ by at most one.
    */
   private static <K, V> @Nullable CollisionNode<K, V> joined(
       @Nullable CollisionNode<K, V> left, @Nullable CollisionNode<K, V> right) {

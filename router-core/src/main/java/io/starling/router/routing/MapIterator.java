@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 
-/** Goes through the nodes of a {@link PersistentMap}, each before those below it. */
+/** Iterates over the entries of a {@link PersistentMap}, visiting its nodes in preorder. */
 final class MapIterator<K, V> implements Iterator<Map.Entry<K, V>> {
 
   private final ArrayDeque<MapNode<K, V>> pending = new ArrayDeque<>();

@@ -2,7 +2,7 @@ package io.starling.router.routing;
 
 import java.util.function.BiConsumer;
 
-/** A node of a {@link PersistentMap}: entries of its own and further nodes. Immutable. */
+/** An immutable node of a {@link PersistentMap}, with entries and child nodes. */
 sealed interface MapNode<K, V> permits BitmapNode, CollisionNode {
 
   /** Returns the number of entries in the node itself. */
@@ -12,7 +12,6 @@ sealed interface MapNode<K, V> permits BitmapNode, CollisionNode {
 
   V valueAt(int entry);
 
-  /** Returns the number of nodes directly below. */
   int childCount();
 
   MapNode<K, V> childAt(int child);
@@ -20,7 +19,7 @@ sealed interface MapNode<K, V> permits BitmapNode, CollisionNode {
   /** Returns this node with the key set. */
   MapNode<K, V> put(K key, V value, int hash, int shift);
 
-  /** Returns this node without the key, which is below it and is not the only one. */
+  /** Returns this node without a key. The subtree must contain that key and at least one other. */
   MapNode<K, V> remove(K key, int hash, int shift);
 
   default void forEach(BiConsumer<? super K, ? super V> consumer) {

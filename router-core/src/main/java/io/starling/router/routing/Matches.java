@@ -5,9 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what a topic matches: a list that is made once, filled by {@link PatternTable#matchAll},
- * read by index and cleared for the next topic, so that a publication allocates nothing once the
- * list has grown.
+ * A reusable list for the results of {@link PatternTable#matchAll}, so that a publication allocates
+ * nothing once the list has grown.
  *
  * <pre>{@code
  * table.matchAll(topic, matches);
@@ -29,7 +28,6 @@ public final class Matches<V> {
 
   public Matches() {}
 
-  /** Appends a value. */
   public void add(V value) {
     if (size == values.length) {
       values = Arrays.copyOf(values, size * 2);
@@ -37,12 +35,10 @@ public final class Matches<V> {
     values[size++] = value;
   }
 
-  /** Returns the number of values. */
   public int size() {
     return size;
   }
 
-  /** Returns whether there is no value. */
   public boolean isEmpty() {
     return size == 0;
   }
@@ -54,7 +50,7 @@ public final class Matches<V> {
     return (V) Objects.requireNonNull(values[index]);
   }
 
-  /** Forgets all values and keeps no reference to them; room is kept unless it is exceptional. */
+  /** Removes all values and their references. Keeps the capacity unless it is very large. */
   public void clear() {
     if (values.length > CAPACITY_KEPT_MAX) {
       values = new Object[CAPACITY_FIRST];

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * "Pattern-based Subscription").
  *
  * <p>A change returns a new table that shares all but a few nodes with the old one: O(log n) for
- * exact URIs, and for patterns the nodes on the way to the pattern, at most its length.
+ * exact URIs, and at most the pattern's length for patterns.
  *
  * <p>The searches allocate nothing (apart from URIs with more than 32 nested forks of wildcard
  * patterns) and cost:
@@ -20,16 +20,15 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>exact: one look-up by the hash that the URI carries;
  *   <li>prefix: the length of the URI, whatever the number of patterns;
- *   <li>wildcard: the nodes of the pattern tree that agree with the URI so far, each visited once.
- *       Where there are both patterns that name the URI's component and patterns that leave it
- *       empty, both ways are open. So <i>c</i> components have up to 2<sup>c</sup> ways, but only
- *       as far as there are patterns for them: the tree of <i>n</i> patterns has fewer than
- *       2<i>n</i> + 1 nodes, whatever the patterns. {@link #matchBest} stops at the first hit.
+ *   <li>wildcard: one visit to each tree node that matches the URI so far. The search forks where
+ *       both a literal and a wildcard match a component. So <i>c</i> components have up to
+ *       2<sup>c</sup> paths, but the tree bounds them: <i>n</i> patterns have fewer than 2<i>n</i>
+ *       + 1 nodes. {@link #matchBest} stops at the first hit.
  * </ul>
  *
  * <p>An empty pattern is the prefix of every URI, and as a wildcard it matches each URI of one
- * component. Prefixes are compared as strings: {@code a.b} matches {@code a.bc}. The table does not
- * check URIs against rules: that is done before a URI gets here.
+ * component. Prefixes are compared as strings: {@code a.b} matches {@code a.bc}. The caller must
+ * validate URIs.
  *
  * <p>Threads: immutable.
  *
@@ -57,7 +56,6 @@ public final class PatternTable<V> {
     this.filters = filters;
   }
 
-  /** Returns the table without entries. */
   @SuppressWarnings("unchecked")
   public static <V> PatternTable<V> empty() {
     return (PatternTable<V>) EMPTY;
@@ -73,10 +71,7 @@ public final class PatternTable<V> {
     };
   }
 
-  /**
-   * Returns a table in which a policy and URI has this entry, instead of any that it had: this
-   * table when it has that very object.
-   */
+  /** Returns a table with an entry added or replaced, or this table if it has that same object. */
   @SuppressWarnings(
       "ReferenceEquality") // Equal values may differ in what the caller wants to keep.
   public PatternTable<V> put(MatchPolicy policy, Uri uri, V value) {
@@ -92,7 +87,7 @@ public final class PatternTable<V> {
     };
   }
 
-  /** Returns a table without an entry for a policy and URI: this one when there is none. */
+  /** Returns a table without an entry, or this table if it has no such entry. */
   public PatternTable<V> remove(MatchPolicy policy, Uri uri) {
     if (get(policy, uri) == null) {
       return this;
@@ -115,7 +110,7 @@ public final class PatternTable<V> {
     };
   }
 
-  /** Hands the entries of a policy to a consumer: patterns in the order of their bytes. */
+  /** Visits the entries of a policy. Patterns are visited in byte order. */
   public void forEach(MatchPolicy policy, Consumer<? super V> consumer) {
     switch (policy) {
       case EXACT -> exact.forEach((uri, value) -> consumer.accept(value));
@@ -126,9 +121,9 @@ public final class PatternTable<V> {
   }
 
   /**
-   * Returns the one entry that gets a call: the exact one, else the longest prefix, else the most
-   * specific wildcard, else null. Of two wildcards the more specific one names the first component
-   * that only one of them names.
+   * Returns the entry that gets a call: the exact one, else the longest prefix, else the most
+   * specific wildcard, else null. Of two wildcard patterns, the more specific one has a literal at
+   * the first component where only one of them does.
    */
   public @Nullable V matchBest(Uri procedure) {
     V found = exact.get(procedure);

@@ -9,14 +9,14 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable hash map: a change returns a new map that shares all but O(log n) of its structure
- * with the old one, which stays as it is.
+ * An immutable hash map. A change returns a new map that shares all but O(log n) of its structure
+ * with the old one.
  *
- * <p>It is a hash array mapped trie in the compressed form of Steindorfer and Vinju (CHAMP): a node
- * tells by two bit sets which of 32 places hold an entry and which a further node. {@link #get}
- * passes at most seven nodes and allocates nothing; {@link #put} and {@link #remove} copy the nodes
- * on the way. Keys whose hashes are equal cost O(log n) too when they are {@link Comparable}, so
- * that nobody can slow the map down by choosing such keys; otherwise they are searched one by one.
+ * <p>It is a compressed hash array mapped trie (CHAMP, by Steindorfer and Vinju): two bitmaps mark
+ * which of a node's 32 slots hold an entry, and which a child. {@link #get} visits at most seven
+ * nodes and allocates nothing; {@link #put} and {@link #remove} copy the nodes on the path.
+ * Colliding keys also cost O(log n) if they are {@link Comparable}, which defeats hash flooding.
+ * Otherwise they are searched linearly.
  *
  * <p>Threads: immutable, if keys and values are.
  *
@@ -35,7 +35,6 @@ public final class PersistentMap<K, V> implements Iterable<Map.Entry<K, V>> {
     this.size = size;
   }
 
-  /** Returns the map without entries. */
   @SuppressWarnings("unchecked")
   public static <K, V> PersistentMap<K, V> empty() {
     return (PersistentMap<K, V>) EMPTY;
@@ -46,12 +45,11 @@ public final class PersistentMap<K, V> implements Iterable<Map.Entry<K, V>> {
     return root.find(key, hash(key));
   }
 
-  /** Returns whether the key has a value. */
   public boolean containsKey(K key) {
     return get(key) != null;
   }
 
-  /** Returns a map in which the key has this value: this map when it has that very object. */
+  /** Returns a map in which the key has this value, or this map if it has that same object. */
   @SuppressWarnings(
       "ReferenceEquality") // Equal values may differ in what the caller wants to keep.
   public PersistentMap<K, V> put(K key, V value) {
@@ -64,7 +62,7 @@ public final class PersistentMap<K, V> implements Iterable<Map.Entry<K, V>> {
     return new PersistentMap<>(newRoot, old == null ? size + 1 : size);
   }
 
-  /** Returns a map without the key: this map when the key has no value. */
+  /** Returns a map without the key, or this map if the key is absent. */
   public PersistentMap<K, V> remove(K key) {
     if (!containsKey(key)) {
       return this;
@@ -83,17 +81,15 @@ public final class PersistentMap<K, V> implements Iterable<Map.Entry<K, V>> {
     return keys;
   }
 
-  /** Returns the number of entries. */
   public int size() {
     return size;
   }
 
-  /** Returns whether there are no entries. */
   public boolean isEmpty() {
     return size == 0;
   }
 
-  /** Hands all entries to a consumer, in no particular order and without allocating. */
+  /** Visits all entries, in no particular order and without allocating. */
   public void forEach(BiConsumer<? super K, ? super V> consumer) {
     root.forEach(consumer);
   }
@@ -104,9 +100,7 @@ public final class PersistentMap<K, V> implements Iterable<Map.Entry<K, V>> {
     return new MapIterator<>(root);
   }
 
-  /**
-   * Spreads what varies in a hash code over all of its bits, five of which choose at each level.
-   */
+  /** Mixes a hash code across all its bits, because each level uses only five of them. */
   static int hash(Object key) {
     int h = key.hashCode() * 0x9E3779B9;
     return h ^ (h >>> 16);

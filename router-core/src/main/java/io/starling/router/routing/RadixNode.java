@@ -58,8 +58,8 @@ final class RadixNode<V> {
   }
 
   /**
-   * Returns the index of the child whose label begins with a byte, or else {@code -(where it goes)
-   * - 1}.
+   * Returns the index of the child whose label begins with a byte, or else {@code -insertionPoint -
+   * 1}.
    */
   int indexOf(byte first) {
     int low = 0;
@@ -79,7 +79,7 @@ final class RadixNode<V> {
     return -low - 1;
   }
 
-  /** Returns how many bytes of the label are in the key from a position on. */
+  /** Returns the length of the common prefix of the label and the key from a position. */
   int commonLength(Uri key, int from) {
     int max = Math.min(label.length, key.byteLength() - from);
     int length = 0;
@@ -121,7 +121,7 @@ final class RadixNode<V> {
     return new RadixNode<>(label, value, newFirstBytes, newChildren);
   }
 
-  /** Two nodes in place of this one: the upper has the first bytes of the label and no value. */
+  /** Splits the label. Returns a parent without a value, whose only child has the rest. */
   RadixNode<V> split(int length) {
     byte[] lowerLabel = Arrays.copyOfRange(label, length, label.length);
     RadixNode<V> lower = new RadixNode<>(lowerLabel, value, firstBytes, children);
@@ -129,10 +129,7 @@ final class RadixNode<V> {
         .withAdded(lower);
   }
 
-  /**
-   * Returns this node, joined with its child when it has no value and only one, or null when it is
-   * void.
-   */
+  /** Merges a node without a value with its only child. Returns null if it has neither. */
   @Nullable RadixNode<V> compacted() {
     if (value != null || children.length > 1) {
       return this;

@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The way from the root of a {@link RadixTree} to a node, kept on the heap because it can be as
- * long as a key; from it the copies are made that a change needs.
+ * The path from the root of a {@link RadixTree} to a node, for path copying. It is kept on the
+ * heap, because it can be as long as a key.
  */
 final class RadixPath<V> {
 
   private final List<RadixNode<V>> nodes = new ArrayList<>();
   private int[] indexes = new int[16];
 
-  /** Goes on from a node to one of its children. */
+  /** Descends from a node to one of its children. */
   void push(RadixNode<V> node, int index) {
     if (nodes.size() == indexes.length) {
       indexes = Arrays.copyOf(indexes, indexes.length * 2);
@@ -22,7 +22,7 @@ final class RadixPath<V> {
     nodes.add(node);
   }
 
-  /** Returns the new root when the node at the end of the path becomes another one. */
+  /** Replaces the node at the end of the path, and returns the new root. */
   RadixNode<V> withEnd(RadixNode<V> end) {
     RadixNode<V> node = end;
     while (!nodes.isEmpty()) {
@@ -32,7 +32,7 @@ final class RadixPath<V> {
     return node;
   }
 
-  /** Returns the new root when the node at the end of the path loses its value. */
+  /** Removes the value at the end of the path, and returns the new root. */
   RadixNode<V> withoutValueAt(RadixNode<V> end) {
     RadixNode<V> left = end.withValue(null);
     if (nodes.isEmpty()) {
@@ -42,7 +42,7 @@ final class RadixPath<V> {
     return compacted != null ? withEnd(compacted) : withoutEnd();
   }
 
-  /** Returns the new root when the node at the end, which is not the root, goes. */
+  /** Removes the node at the end, which must not be the root, and returns the new root. */
   private RadixNode<V> withoutEnd() {
     RadixNode<V> parent = nodes.removeLast();
     RadixNode<V> left = parent.withRemoved(indexes[nodes.size()]);

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * An immutable map from URI patterns to values: a path-compressed radix tree over the UTF-8 bytes
  * of the patterns.
  *
- * <p>Reading a key costs its length. A change copies the nodes from the root to the key, each with
- * at most 256 references, and shares all others. Nothing recurses, so that keys which branch at
- * each of their bytes do no harm.
+ * <p>A lookup is linear in the key's length. A change copies the nodes from the root to the key,
+ * each with at most 256 references, and shares all others. Nothing recurses, so keys that branch at
+ * every byte cannot overflow the stack.
  *
  * <p>Threads: immutable.
  */
@@ -19,7 +19,7 @@ final class RadixTree<V> {
 
   private static final RadixTree<?> EMPTY = new RadixTree<>(RadixNode.empty(), 0);
 
-  // The root has an empty label and, unlike the others, may have neither value nor two children.
+  // The root has an empty label. Every other node has a value or at least two children.
   private final RadixNode<V> root;
   private final int size;
 
@@ -103,9 +103,7 @@ final class RadixTree<V> {
     }
   }
 
-  /**
-   * Returns the child whose whole label comes next in the key, which has a byte at the position.
-   */
+  /** Returns the child whose whole label matches the key at a position within it, or null. */
   private static <V> @Nullable RadixNode<V> step(RadixNode<V> node, Uri key, int position) {
     RadixNode<V> child = node.childOf(key.byteAt(position));
     return child != null && child.commonLength(key, position) == child.label.length ? child : null;
@@ -162,7 +160,7 @@ final class RadixTree<V> {
     return node.value == null ? this : new RadixTree<>(path.withoutValueAt(node), size - 1);
   }
 
-  /** Hands all values to a consumer, ordered by the bytes of their keys. */
+  /** Visits all values, in the byte order of their keys. */
   void forEach(Consumer<? super V> consumer) {
     ArrayDeque<RadixNode<V>> pending = new ArrayDeque<>();
     pending.push(root);

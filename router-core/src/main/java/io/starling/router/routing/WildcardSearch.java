@@ -4,28 +4,26 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the wildcard patterns of a {@link RadixTree} that match a URI (WAMP, "Wildcard Matching"):
- * as many components, each of them empty in the pattern or equal.
+ * Finds the wildcard patterns of a {@link RadixTree} that match a URI (WAMP, "Wildcard Matching").
+ * A match has the same number of components, and each is empty or equal to the URI's.
  *
- * <p>The search is depth first. Where a component begins it tries the patterns that name the
- * component before those that leave it open; so the first pattern found is the one that has its
- * first wildcard later than all others, or with equal first wildcards its second one, and so on.
- * This is the order of the section "Pattern-based Registrations".
+ * <p>The search is depth first, and tries a literal component before a wildcard. So the first match
+ * is the pattern whose first wildcard comes latest, with ties broken by the second wildcard, and so
+ * on. This is the order of the section "Pattern-based Registrations".
  *
- * <p>A node stands for the beginning of some patterns. This fixes the number of components before
- * it and with it the position in the URI, so a search meets no node twice, however often the two
- * ways fork: it costs at most the nodes of the tree, which are about twice the patterns, each with
- * its label and the components of the URI that it skips.
+ * <p>A node represents a prefix of patterns, which determines the position in the URI. So a search
+ * visits no node twice, however often it forks. The tree has about two nodes per pattern, and each
+ * costs its label and the URI components that it skips.
  */
 final class WildcardSearch {
 
   private static final byte DOT = '.';
   private static final int NO_MATCH = -1;
 
-  // So many forks may be open at once on the stack; further ones are remembered on the heap.
+  // The maximum number of forks on the stack; further ones are kept on the heap.
   private static final int RECURSION_MAX = 32;
 
-  /** A way to come back to: the child for an open component, and where the next one begins. */
+  /** A backtracking point: the wildcard child, and the start of the URI's next component. */
   private record Fork<V>(RadixNode<V> node, int position, @Nullable Fork<V> earlier) {}
 
   private WildcardSearch() {}
@@ -43,8 +41,8 @@ final class WildcardSearch {
   /**
    * Searches from a node whose label was not read yet.
    *
-   * @param depth the number of forks that are open in calling searches
-   * @param out takes all values; when null, the first one is returned
+   * @param depth the recursion depth
+   * @param out collects all values; if it is null, the first one is returned
    */
   private static <V> @Nullable V search(
       RadixNode<V> start, Uri uri, int from, int depth, @Nullable Matches<V> out) {
@@ -52,8 +50,8 @@ final class WildcardSearch {
     RadixNode<V> node = start;
     int position = readLabel(node, 0, uri, from);
     while (true) {
-      RadixNode<V> named = null; // whose patterns go on as the URI does
-      RadixNode<V> open = null; // whose patterns leave the component open
+      RadixNode<V> named = null; // the child that matches the URI literally
+      RadixNode<V> open = null; // the child with a wildcard component
       int end = position;
       if (position != NO_MATCH) {
         boolean begins = beginsComponent(uri, position);
@@ -98,7 +96,7 @@ final class WildcardSearch {
     }
   }
 
-  /** Returns the patterns that end in the URI's last component; nothing forks any more. */
+  /** Finds the patterns that end in the URI's last component, where the search cannot fork. */
   private static <V> @Nullable V inLastComponent(
       RadixNode<V> node, Uri uri, int position, @Nullable Matches<V> out) {
     V named = position < uri.byteLength() ? RadixTree.get(node, uri, position) : null;
@@ -115,7 +113,7 @@ final class WildcardSearch {
   }
 
   /**
-   * Reads a label beside the URI; an empty component of the pattern skips one of the URI.
+   * Matches a label against the URI. An empty pattern component skips one URI component.
    *
    * @return the position in the URI where the label ends, or NO_MATCH
    */
