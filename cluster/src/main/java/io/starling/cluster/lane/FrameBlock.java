@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameBlock {
 
-  /** Stands for this object, its buffer's objects and its names. */
+  /** The estimated heap size of this object, its buffer objects and its names. */
   private static final int OVERHEAD = 512;
 
   final int key;

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Detects that nothing more arrives on a closing connection whose other end does not close it, as
- * in a network partition. The time in which this node does not read is no silence.
+ * Detects that input has stopped on a closing connection whose other end does not close it, as in a
+ * network partition. Time in which this node is not reading does not count.
  *
  * <p>Threads: confined to the connection's loop.
  */
@@ -37,7 +37,7 @@ final class InputSilence {
     Future<?> _ = loop.schedule(this::check, intervalNanos, TimeUnit.NANOSECONDS);
   }
 
-  /** Starts the silence again, because input has arrived or has been handled. */
+  /** Restarts the timer, because input has arrived or has been handled. */
   void interrupt() {
     silentChecks = 0;
   }

@@ -35,13 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One data connection to another node: calls and events, in both directions. It lives on a loop of
- * the router, as clients do.
+ * One data connection to another node: calls and events, in both directions. It runs on a router
+ * loop, like a client's connection.
  *
- * <p>Another channel can take the place of its present one, while messages go on in order. Each end
- * says with an empty frame that it sends on the other channel from then on, and reads that one when
- * it has read such a frame. If no channel takes its place, these frames pause an idle lane. It then
- * queues its messages until the link has reopened a channel.
+ * <p>Its channel can be replaced without reordering messages. Each end sends an empty frame before
+ * it switches its output, and switches its input when it reads one. Without a replacement, these
+ * frames pause an idle lane. It then queues its messages until the link has reopened a channel.
  *
  * <p>A realm whose messages have to wait delays no other realm: see {@link LaneOutput} and {@link
  * LaneReceiver}.
@@ -52,8 +51,8 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: confined to its loop, except for {@link #output}, {@link #offer}, {@link #keepsUp}
  * and {@link #flushFrom}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
-@ChannelHandler.Sharable // Of its own channels.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
+@ChannelHandler.Sharable // Between its old and new channels.
 public final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
@@ -77,16 +76,13 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     /** Called when the connection has arrived on its loop. */
     void begun(Lane lane);
 
-    /**
-     * Called when only events can still come; called once for each connection, also for one that
-     * has not begun.
-     */
+    /** Called once, when only events can still arrive, even if the connection has not begun. */
     void ended(Lane lane);
 
-    /** Called once after {@link #ended}, when nothing comes any more. */
+    /** Called once after {@link #ended}, when all input is delivered or dropped. */
     void drained(Lane lane);
 
-    /** Called when the other end has gone to another channel, and so has this one. */
+    /** Called when both ends have switched to the replacement channel. */
     void moved(Lane lane);
 
     /** Called on the end that began a pause, when it has closed the channel. */
@@ -120,10 +116,10 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
   private final BacklogNotices backlogs = new BacklogNotices(this::sendNow);
   private final AtomicLong eventsReceived = new AtomicLong();
 
-  /** Where it reads. */
+  /** The channel that it reads. */
   private volatile Channel channel;
 
-  /** Where it reads when the other end has gone there. */
+  /** The replacement channel, read once the other end has switched to it. */
   private volatile @Nullable Channel next;
 
   private volatile State state = State.ACTIVE;
@@ -135,9 +131,9 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
   private @Nullable InputSilence closing;
 
   /**
-   * Makes the handler of a connection that both ends have agreed upon.
+   * Creates the handler of an agreed connection.
    *
-   * @param owner is told, on the loop, when the connection can be used and when it has ended
+   * @param owner is notified of state changes, on the loop
    */
   public Lane(LaneContext context, Channel channel, Owner owner) {
     this.loop = context.loop();
@@ -165,7 +161,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     }
   }
 
-  /** The handler is in its channel's pipeline, and reading may begin. */
+  /** Starts reading, once this handler is in the pipeline. */
   public void begin() {
     if (channel.isActive()) {
       owner.begun(this);
@@ -179,7 +175,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     return loop.eventLoop();
   }
 
-  /** Sends a greeting, before there is anything else. */
+  /** Sends a greeting. It must precede all messages. */
   public void greet(byte[] greeting) {
     channel.writeAndFlush(FrameSplitter.framed(channel.alloc(), greeting), channel.voidPromise());
   }
@@ -239,7 +235,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     return eventsReceived.getOpaque();
   }
 
-  // No channel.
+  // Pausing.
 
   /** Returns false while the lane is paused; from any thread. */
   public boolean hasChannel() {
@@ -299,11 +295,11 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     output.resume(channel);
   }
 
-  // Another channel.
+  // Replacing the channel.
 
   /**
-   * Goes on with another channel to the same node, with this handler in its pipeline and at rest.
-   * Of several the newest counts: the other end has given up those before.
+   * Sets the replacement channel, which has this handler and is not read yet. The newest one wins,
+   * because the other end has abandoned the earlier ones.
    */
   public void follow(Channel other) {
     if (hasEnded || !other.isActive()) {
@@ -317,7 +313,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     }
   }
 
-  /** Sends on the other channel from now on. */
+  /** Switches the output to the replacement. */
   public void moveOutput() {
     Channel other = next;
     if (other != null) {
@@ -325,13 +321,13 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     }
   }
 
-  /** The other end sends on the other channel from now on. */
+  /** Switches the input to the replacement, and the output too if it has not switched. */
   private void moveInput(Channel other) {
     Channel before = channel;
     channel = other;
     next = null;
     if (output.leadsTo(other)) {
-      before.close(); // Both ends have gone.
+      before.close(); // Both ends have switched.
     } else {
       output.moveTo(other);
     }
@@ -345,7 +341,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     return output;
   }
 
-  /** Like {@link LaneOutput#offer}. A failed allocation refuses what a full queue can. */
+  /** Like {@link LaneOutput#offer}. A failed allocation counts as a full queue. */
   public int offer(NodeMessage message, WhenFull whenFull) {
     try {
       return output.offer(message, whenFull);
@@ -377,7 +373,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     }
   }
 
-  /** Ends the link with a node that does not take what cannot be dropped. */
+  /** Ends the link if too many undroppable messages are waiting. */
   private void endIfOverfull() {
     if (output.isOverfull() && (channel.isOpen() || state == State.PAUSED)) {
       LOG.atWarn()
@@ -412,7 +408,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
     if (context.channel().isWritable()) {
-      loop.markDirty(this); // Writing at once would be within the channel's own writing.
+      loop.markDirty(this); // Writing now would re-enter the channel's flush.
     }
   }
 
@@ -496,7 +492,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     }
   }
 
-  // The end.
+  // Closing.
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {

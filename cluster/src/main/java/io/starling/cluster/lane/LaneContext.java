@@ -6,9 +6,9 @@ import io.starling.router.port.RemoteNode;
 import io.starling.transport.link.NettyLoop;
 
 /**
- * The surroundings of one data connection.
+ * The dependencies of one data connection.
  *
- * @param loop the loop that the connection lives on
+ * @param loop the loop that the connection runs on
  * @param core handles the messages that arrive
  * @param node the other end
  * @param counts the counters of that node

@@ -1,7 +1,7 @@
 package io.starling.cluster.lane;
 
 /**
- * The bounds on what waits at the data connections of a node.
+ * The queue limits of a node's data connections.
  *
  * @param queueBytes the value of {@code cluster.link.queue}, which applies to each realm
  * @param sending the memory of all messages that wait for the network

@@ -20,25 +20,25 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits to be written to one data connection. While the network keeps up, messages are
- * collected in large buffers, so that a round of a loop leaves in few writes and few TLS records.
- * Otherwise they wait in their realms' queues, which take turns by bytes.
+ * The pending output of one data connection. While the network keeps up, messages are batched in
+ * large buffers, so that a loop iteration needs few writes and TLS records. Otherwise they wait in
+ * their realms' queues, which take turns by bytes.
  *
  * <p>Threads: the public methods are safe for all, since there may be more loops than connections.
  * The others belong to the connection's loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
 public final class LaneOutput {
 
   /** The result of {@link #offer} for a message that has no room. */
   public static final int REFUSED = Integer.MIN_VALUE;
 
-  /** A buffer that has this much is complete. */
+  /** The size at which a buffer is complete. */
   private static final int FULL = 64 << 10;
 
   private static final int CAPACITY_MIN = 1 << 10;
 
-  /** Room for what stands in front of a payload. */
+  /** Room for the fields before a payload. */
   private static final int ENVELOPE = 512;
 
   /** The messages of open calls may fill a realm's queue to this multiple of its limit. */
@@ -67,10 +67,10 @@ public final class LaneOutput {
   private int capacity = CAPACITY_MIN;
   private volatile Channel channel;
 
-  /** When the queues began, or last lost a block. */
+  /** When queueing began, or a queued block was last sent. */
   private volatile long advancedAt;
 
-  /** The channel that takes the place of this one. */
+  /** The replacement channel. */
   private @Nullable Channel next;
 
   /** The empty frame that ends this channel. */
@@ -107,8 +107,8 @@ public final class LaneOutput {
   /**
    * Appends a message, unless the connection has ended.
    *
-   * @return the number of bytes that it takes; negative when {@link #flush} should come before the
-   *     end of the round, since there is much
+   * @return its size in bytes; negated if a buffer is full, so that {@link #flush} should not wait
+   *     for the end of the loop iteration
    */
   synchronized int append(NodeMessage message) {
     int size = released ? 0 : encode(message);
@@ -165,8 +165,8 @@ public final class LaneOutput {
   }
 
   /**
-   * Hands all to the network that it takes; to be called again when it takes more, but not from
-   * within its call that says so.
+   * Writes while the channel is writable. Call it again when writability returns, but not from
+   * within that callback.
    */
   @SuppressWarnings("ReferenceEquality") // The last block is known by its identity.
   void flush() {
@@ -206,8 +206,8 @@ public final class LaneOutput {
   }
 
   /**
-   * Sends on another channel from now on, behind a frame that tells so. What waits already still
-   * leaves on the present one.
+   * Switches to another channel. The waiting messages and an empty frame are still sent on the
+   * current one.
    */
   void moveTo(Channel other) {
     endChannel(other);
@@ -261,7 +261,7 @@ public final class LaneOutput {
     last = null;
   }
 
-  /** Returns whether it sends on a channel, or is about to. */
+  /** Returns whether the output uses a channel, or is switching to it. */
   synchronized boolean leadsTo(Channel one) {
     return !isPaused && one.equals(next == null ? channel : next);
   }
@@ -287,7 +287,7 @@ public final class LaneOutput {
     return block;
   }
 
-  /** Follows the size of what a round leaves, up at once and down slowly. */
+  /** Adapts the buffer size to the output per flush. It grows at once, and shrinks slowly. */
   private void adaptCapacity(int size) {
     if (size > capacity) {
       capacity = Math.min(FULL, Integer.highestOneBit(size) << 1);
@@ -332,7 +332,7 @@ public final class LaneOutput {
         || (!memory.isSmall(waiting) && memory.isExhausted());
   }
 
-  /** Returns the bytes that wait here and in the channel, without a buffer that is begun. */
+  /** Returns the bytes that wait here and in the channel, not counting the open buffer. */
   public long queuedBytes() {
     ChannelOutboundBuffer network = channel.unsafe().outboundBuffer();
     return completeBytes
@@ -345,7 +345,7 @@ public final class LaneOutput {
     return unsentEvents;
   }
 
-  /** The connection has ended: lets go of all that waits, and of the channel. */
+  /** Drops all pending output, and closes the channel. */
   void release() {
     discard();
     channel.close();

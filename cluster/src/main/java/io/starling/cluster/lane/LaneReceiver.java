@@ -41,7 +41,7 @@ final class LaneReceiver {
   /** How long the queues wait before they check again whether the other loops have room. */
   private static final long RECHECK_MILLIS = 2;
 
-  /** The sender's queue stays empty while this end reads, so this one takes its share too. */
+  /** The sender's queue stays empty while this end reads, so this queue gets both limits. */
   private static final int REFUSAL_FACTOR = 2;
 
   private static final int REPORT_FACTOR = 3;

@@ -6,7 +6,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes the router fetch another node's retained state. That happens when their link opens, and
+ * Makes the router fetch another node's retained events. That happens when their link opens, and
  * then periodically, in case an event was lost.
  *
  * <p>Threads: confined to the cluster's event loop.
@@ -35,7 +35,7 @@ final class StateTransfer {
     begin();
   }
 
-  /** Fetches the missing state. */
+  /** Fetches the missing events. */
   void begin() {
     begunAt = System.nanoTime();
     int number = ++count;

@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 final class Congestion {
 
-  /** The most hops of a forwarded message, except in the largest clusters. */
+  /** The maximum hops of a forwarded message, except in the largest clusters. */
   private static final int HOPS = 4;
 
   /** At each hop, a message and its reply both wait to be read, and then to be sent. */

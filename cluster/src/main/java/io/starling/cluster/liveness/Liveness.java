@@ -11,7 +11,7 @@ import java.time.Duration;
  */
 public final class Liveness {
 
-  /** Heartbeats within the time after which a node counts as silent. */
+  /** The number of heartbeat intervals after which a node counts as silent. */
   public static final int BEATS = 4;
 
   private final long silence;
@@ -84,7 +84,7 @@ public final class Liveness {
     return since + 2 * silence + allowance;
   }
 
-  /** Postpones the reports about the node and its death, but not the time when it is silent. */
+  /** Extends the deadlines for overdue and dead, but not for silent. */
   void setAllowance(long nanos) {
     allowance = nanos;
   }

@@ -34,7 +34,7 @@ final class RecentReports {
     return suspects.containsKey(suspect);
   }
 
-  /** Records a report, and returns whether it is news. A late copy is not. */
+  /** Records a report, and returns whether it is new. A late copy is not. */
   boolean add(Suspicion report, long now) {
     // Half the pause, so that the next report counts even if the last one arrived late.
     Long last = suspects.get(report.node());

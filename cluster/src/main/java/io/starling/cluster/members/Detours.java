@@ -13,9 +13,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Finds the members that are up and that this node cannot connect to, and which other member may
- * carry a link to them: one that has a link to both. When it does not work, another one is tried,
- * at growing intervals for ever.
+ * Finds the members that are up but that this node cannot connect to, and chooses a relaying node
+ * that is linked to both. Retries rotate through the candidates indefinitely, with backoff.
  *
  * <p>Times are nanoseconds of an arbitrary origin. Threads: one at a time.
  */
@@ -36,10 +35,10 @@ public final class Detours {
       Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   /**
-   * A way to a member.
+   * A relayed path to a member.
    *
    * @param to the member
-   * @param by who carries the link
+   * @param by the relaying node
    */
   public record Detour(UUID to, UUID by) {}
 
@@ -59,7 +58,6 @@ public final class Detours {
   private final UUID self;
   private final Map<UUID, CutOff> members = new HashMap<>();
 
-  /** Makes the search of a node. */
   public Detours(UUID self) {
     this.self = self;
   }

@@ -7,15 +7,14 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * What a node tells of itself. Only the node itself writes it, and of two records the later one
- * holds.
+ * A node's membership record. Only that node writes it, and the later of two records wins.
  *
- * @param id made once and kept with the node's data
- * @param life which start of the node it is
- * @param revision rises with each change during a life
- * @param name for people
- * @param address where it is reached: {@code HOST:PORT}
- * @param missing the members that it has no link to, though it should
+ * @param id generated once and stored with the node's data
+ * @param life the node's incarnation
+ * @param revision increases with each change during a life
+ * @param name its display name
+ * @param address its cluster address: {@code HOST:PORT}
+ * @param missing the members that it should have a link to, but does not
  */
 public record Member(
     UUID id, Life life, long revision, String name, String address, SortedSet<UUID> missing) {
@@ -26,10 +25,10 @@ public record Member(
       Comparator.comparing(Member::life).thenComparingLong(Member::revision);
 
   /**
-   * One start of a node.
+   * One incarnation of a node.
    *
-   * @param number rises with each start
-   * @param process different in each process, so that a copied data directory shows
+   * @param number increases with each start
+   * @param process unique to each process, which reveals a copied data directory
    * @param startedMillis when it started by its own clock, in milliseconds since 1970
    */
   public record Life(long number, UUID process, long startedMillis) implements Comparable<Life> {
@@ -42,12 +41,12 @@ public record Member(
       return ORDER.compare(this, other);
     }
 
-    /** Returns the life of the same process that counts as later than another one. */
+    /** Returns this life, renumbered if necessary to be later than another. */
     Life after(Life other) {
       return number > other.number ? this : new Life(other.number + 1, process, startedMillis);
     }
 
-    /** Of two processes that cannot both stay, the one that started later has to go. */
+    /** Of two conflicting processes, the younger one must stop. */
     public boolean isYoungerThan(Life other) {
       return startedMillis == other.startedMillis
           ? process.compareTo(other.process) > 0
@@ -55,12 +54,11 @@ public record Member(
     }
   }
 
-  /** Makes an immutable copy. */
   public Member {
     missing = Collections.unmodifiableSortedSet(new TreeSet<>(missing));
   }
 
-  /** Returns whether this record holds, and not the other one of the same node. */
+  /** Returns whether this record supersedes another of the same node. */
   public boolean isLaterThan(Member other) {
     return AGE.compare(this, other) > 0;
   }

@@ -1,12 +1,12 @@
 package io.starling.cluster.members;
 
-/** What nodes tell each other about members. */
+/** The messages of the membership protocol. */
 public sealed interface MemberMessage {
 
   /**
-   * News: records that the receiver may not have.
+   * Records that the receiver may lack.
    *
-   * @param isAll whether the sender knows no more, and wants what the receiver knows beyond it
+   * @param isAll whether this is the sender's whole table, and it wants any newer records back
    */
   record Told(MemberTable table, boolean isAll) implements MemberMessage {}
 

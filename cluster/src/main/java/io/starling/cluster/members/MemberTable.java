@@ -16,14 +16,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All members of a cluster, as one node knows them. Nodes that merge their tables, in any order and
- * however often, end with the same one.
+ * All members of a cluster, as one node knows them. Tables converge, in whatever order and however
+ * often they are merged.
  *
  * <p>Immutable.
  */
 public final class MemberTable {
 
-  /** Of nobody. */
   public static final MemberTable EMPTY = new MemberTable(new TreeMap<>(), new TreeSet<>());
 
   private final NavigableMap<UUID, Member> members;
@@ -48,24 +47,24 @@ public final class MemberTable {
     this.hash = all;
   }
 
-  /** Returns a table of records and of nodes that were forgotten. */
+  /** Returns a table of records and removed nodes. */
   public static MemberTable of(Collection<Member> members, Collection<UUID> forgotten) {
     return EMPTY.merge(members, forgotten);
   }
 
-  /** Returns the table that knows what either of the two knows. */
+  /** Returns the union, with the later record of each node. */
   public MemberTable merge(MemberTable other) {
     return other.hash == hash ? this : merge(other.members.values(), other.forgotten);
   }
 
-  /** Returns the table with a record, unless a later one is there or the node was forgotten. */
+  /** Returns the table with a record, unless it has a later one or the node was removed. */
   public MemberTable with(Member member) {
     return merge(List.of(member), List.of());
   }
 
   /**
-   * Returns the table without a node that never comes back. Its id is remembered for ever, because
-   * a copy of its data may turn up at any time.
+   * Returns the table without a permanently removed node. Its id is kept as a tombstone, because a
+   * copy of its data may turn up at any time.
    */
   public MemberTable without(UUID node) {
     return merge(List.of(), List.of(node));
@@ -89,7 +88,7 @@ public final class MemberTable {
     return hasChanged ? new MemberTable(merged, allGone) : this;
   }
 
-  /** Returns what this table knows and the other one does not. */
+  /** Returns the records and removals that another table lacks. */
   public MemberTable newerThan(MemberTable other) {
     TreeMap<UUID, Member> newer = new TreeMap<>();
     for (Member own : members.values()) {
@@ -103,7 +102,7 @@ public final class MemberTable {
     return new MemberTable(newer, gone);
   }
 
-  /** Returns the record of a node; null when it is no member. */
+  /** Returns the record of a node; null if it is not a member. */
   public @Nullable Member get(UUID node) {
     return members.get(node);
   }
@@ -119,12 +118,12 @@ public final class MemberTable {
     return next != null ? next : members.firstKey();
   }
 
-  /** Returns the ids of nodes that were members and never come back. */
+  /** Returns the ids of permanently removed members. */
   public SortedSet<UUID> forgotten() {
     return forgotten;
   }
 
-  /** Returns whether a node was a member and never comes back. */
+  /** Returns whether a member was permanently removed. */
   public boolean isForgotten(UUID node) {
     return forgotten.contains(node);
   }
@@ -141,25 +140,24 @@ public final class MemberTable {
                 other -> up.contains(other.id()) || other.life().isYoungerThan(member.life()));
   }
 
-  /** Returns whether it knows nothing. */
   public boolean isEmpty() {
     return members.isEmpty() && forgotten.isEmpty();
   }
 
-  /** Returns the same for tables that know the same. */
+  /** Returns a hash of all record versions and removals. */
   public long hash() {
     return hash;
   }
 
-  /** Returns the same for tables of the same members, whatever they tell of themselves. */
+  /** Returns a hash of the member ids only. */
   public long view() {
     return view;
   }
 
   /**
-   * Returns the members that a node can reach, by way of others too, itself included. A link is
-   * there unless one of its ends says that it is missing, so a dead node is still reached until all
-   * who are reached miss it.
+   * Returns the members that a node can reach directly or indirectly, itself included. A link
+   * exists unless one of its ends reports it missing, so a dead node is included until all
+   * reachable nodes miss it.
    */
   public SortedSet<UUID> reachedFrom(UUID node) {
     SortedSet<UUID> reached = new TreeSet<>();

@@ -20,13 +20,13 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the table of members: tells the others of this node, takes up what they tell, and finds out
- * who is there.
+ * Maintains the member table: sends this node's record, merges those of others, and derives which
+ * members are up.
  *
- * <p>A node that has lost a link, and does not get a new one within {@link #PATIENCE}, says in its
- * record that the link is missing. A member is down when all nodes that can be reached miss it
- * ({@link MemberTable#reachedFrom}). So one broken link is no death, a death needs no vote, and a
- * node that comes back is up as soon as one other says so.
+ * <p>If a lost link is not back within {@link #PATIENCE}, the node's record lists it as missing. A
+ * member is down when all reachable nodes miss it ({@link MemberTable#reachedFrom}). One broken
+ * link therefore marks no node as down, no vote is needed, and a returning node is up as soon as
+ * one other reports a link to it.
  *
  * <p>Each node sends its record to all linked nodes. A few nodes relay it to the members that its
  * origin has no link to. Lost records are found by comparing tables with one node at a time.
@@ -40,7 +40,7 @@ public final class Membership implements Plane<MemberMessage> {
   /** How long a lost link may take to come back before it counts as missing. */
   static final long PATIENCE = Duration.ofMillis(350).toNanos();
 
-  /** How long the first link to a node may take, of which others have told. */
+  /** How long the first link to a newly reported node may take. */
   private static final long PATIENCE_AT_FIRST = Duration.ofSeconds(5).toNanos();
 
   /** How often a node compares its table with that of one other. */
@@ -54,7 +54,7 @@ public final class Membership implements Plane<MemberMessage> {
    */
   private static final int TABLE_SOURCES = 3;
 
-  /** How many nodes relay a record: so many of those linked to its origin, and of the rest. */
+  /** This many nodes linked to a record's origin relay it, and as many of the rest. */
   private static final int RELAYS = 3;
 
   /** The records of a node that is opening more links than this are not relayed. */
@@ -87,7 +87,7 @@ public final class Membership implements Plane<MemberMessage> {
   private MemberTable table;
   private Set<UUID> reached = Set.of();
 
-  /** The last life of this node's id that was not its own, and had to be surpassed. */
+  /** The last life of another process with this node's id, which this node has superseded. */
   private @Nullable Life surpassed;
 
   private @Nullable Life twin;
@@ -99,11 +99,11 @@ public final class Membership implements Plane<MemberMessage> {
   private int skipped;
 
   /**
-   * Makes the membership of a node that starts.
+   * Starts the membership of a node.
    *
    * @param own the first record of this life
-   * @param kept the table of the last life, or an empty one
-   * @param random chooses whom to ask
+   * @param kept the table saved by the previous life, or an empty one
+   * @param random chooses the partners of comparisons
    */
   public Membership(Member own, MemberTable kept, RandomGenerator random) {
     this.self = own.id();
@@ -119,7 +119,7 @@ public final class Membership implements Plane<MemberMessage> {
             own.withLife(last == null ? life : life.after(last.life())).withMissing(missing)));
   }
 
-  // What others want to know.
+  // Queries.
 
   /** Returns the members as this node knows them now. */
   public MemberTable table() {
@@ -131,7 +131,7 @@ public final class Membership implements Plane<MemberMessage> {
     return reached;
   }
 
-  /** Returns whether this node was forgotten: it must start anew with an empty data directory. */
+  /** Returns whether this node was removed. It must then restart with an empty data directory. */
   public boolean isForgotten() {
     return table.isForgotten(self);
   }
@@ -144,16 +144,16 @@ public final class Membership implements Plane<MemberMessage> {
     return twin;
   }
 
-  // What happens at this node.
+  // Local events.
 
-  /** Others reach this node at another address. */
+  /** Changes this node's address. */
   public void movedTo(String address) {
     if (!isForgotten() && !own().address().equals(address)) {
       change(own().withAddress(address));
     }
   }
 
-  /** Forgets a node for ever, and tells all others. */
+  /** Removes a node permanently, and informs all others. */
   public void forget(UUID node, Effects<MemberMessage> out) {
     MemberTable before = table;
     take(before.without(node));
@@ -262,7 +262,7 @@ public final class Membership implements Plane<MemberMessage> {
     isRoundWanted |= (isMissing && isMember) ? missing.add(node) : missing.remove(node);
   }
 
-  // What others tell.
+  // Messages.
 
   @Override
   public void received(UUID from, MemberMessage message, long now, Effects<MemberMessage> out) {
@@ -380,7 +380,7 @@ public final class Membership implements Plane<MemberMessage> {
     return isGaining && record.missing().stream().filter(linked::contains).count() > FEW_LINKS;
   }
 
-  /** Returns whether this node is among the first after a record's origin, in the order of ids. */
+  /** Returns whether this node is one of the first after a record's origin, in id order. */
   private boolean isRelayOf(Member origin) {
     if (origin.id().equals(self) || origin.missing().isEmpty()) {
       return false;
@@ -457,12 +457,12 @@ public final class Membership implements Plane<MemberMessage> {
     }
   }
 
-  /** Others know a later life of this node: its data were restored from a backup, or copied. */
+  /** Supersedes a later life of this id, which exists if the data was restored or copied. */
   private void surpass(Member own, Life other) {
     if (surpassed != null
         && surpassed.process().equals(other.process())
         && other.number() > surpassed.number()) {
-      twin = other; // It has answered, so it runs.
+      twin = other; // It has superseded this node in turn, so it is running.
     }
     surpassed = other;
     change(own.withLife(own.life().after(other)));

@@ -1,10 +1,10 @@
 /**
- * Who belongs to the cluster, and who of them is there.
+ * Cluster membership: which nodes are members, and which are up.
  *
- * <p>Each node writes one record, its {@link io.starling.cluster.members.Member}, and tells it to
- * all. Together they are the {@link io.starling.cluster.members.MemberTable}, an immutable value
- * that two nodes merge. Nobody keeps a verdict on another node: whether one is there follows from
- * the links that the members say are missing.
+ * <p>Each node writes one record, its {@link io.starling.cluster.members.Member}, and sends it to
+ * all. The records form the {@link io.starling.cluster.members.MemberTable}, an immutable value
+ * that nodes merge. No node stores a verdict on another: whether a member is up follows from the
+ * links that the records list as missing.
  *
  * <p>Start here: {@link io.starling.cluster.members.MemberTable}.
  */

@@ -212,7 +212,7 @@ public final class OnDemandLink<M> {
 
   /**
    * Probes the link because the other node is trying to open a new one. That node has probably
-   * restarted, and has to wait until this link ends, so congestion is no excuse for silence.
+   * restarted, and must wait until this link ends, so no congestion allowance applies.
    */
   public void challenge(long now) {
     isChallenged = true;
@@ -275,7 +275,7 @@ public final class OnDemandLink<M> {
     return !isActive;
   }
 
-  /** Does what is due. */
+  /** Handles timeouts and retransmissions. */
   void tick(boolean isNeighbour) {
     ticksInState++;
     if (isNeighbour) {

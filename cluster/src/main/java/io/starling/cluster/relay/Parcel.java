@@ -31,7 +31,6 @@ public record Parcel<M>(
     RESET
   }
 
-  /** Makes an immutable copy. */
   public Parcel {
     path = List.copyOf(path);
   }

@@ -11,12 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node has to offer to others, and what of it has changed. Changes form one chain, on
- * which each {@link RouteFeed} has its place: so a change costs the same whatever the number of
- * links, and what all have told is garbage.
+ * This node's routes and their changes. The changes form one linked list, in which each {@link
+ * RouteFeed} has a position. A change thus costs the same for any number of links, and is garbage
+ * once all feeds have passed it.
  *
- * <p>Threads: safe for all. {@link #changed} holds a lock for no longer than it takes to note a
- * change; a new feed holds it while it copies the tables, which are a reference to each route.
+ * <p>Threads: safe for all. {@link #changed} holds the lock only to record a change. A new feed
+ * holds it while it copies the tables, at one reference per route.
  */
 public final class OwnRoutes {
 
@@ -25,20 +25,21 @@ public final class OwnRoutes {
   private final Map<Uri, Announced> realms = new HashMap<>();
   private Place end = new Place();
 
-  /** Whether feeds were told of changes that none has looked at yet. */
+  /** Whether the feeds were notified of changes that none has read yet. */
   private boolean announced;
 
   /**
-   * Makes an empty set.
+   * Starts without routes.
    *
-   * @param news runs when all feeds have to be asked for what is {@link RouteFeed#next() next}; on
-   *     the thread that has changed a route, so it does no more than wake another one
+   * @param news runs when the feeds must be polled for their {@link RouteFeed#next() next}
+   *     messages. It runs on the thread that changed the route, so it should only wake another
+   *     thread
    */
   public OwnRoutes(Runnable news) {
     this.news = news;
   }
 
-  /** Called when a route of this node came or went; for one realm by one thread at a time. */
+  /** Records an added or removed route. One thread at a time may call it for each realm. */
   public void changed(Uri realm, Route route, boolean there) {
     boolean first;
     synchronized (lock) {
@@ -85,9 +86,9 @@ public final class OwnRoutes {
   }
 
   /**
-   * Returns how far the chain goes now, with all routes that some realms have at this place.
+   * Returns the end of the change list, with a snapshot of some realms at that position.
    *
-   * @param request is answered for the same place
+   * @param request is answered for the same position
    */
   Moment now(Collection<Uri> wanted, @Nullable RouteDigestWanted request) {
     synchronized (lock) {
@@ -120,27 +121,27 @@ public final class OwnRoutes {
     long hash;
   }
 
-  /** What is there at a place of the chain: copies of tables, see {@link RouteSet#in}. */
+  /** Copies of the tables at one position of the change list; see {@link RouteSet#in}. */
   record Moment(Place place, Map<Uri, @Nullable Route[]> tables, @Nullable DigestAnswer answer) {}
 
   /** A digest, with copies of the tables that it covers if they were requested. */
   record DigestAnswer(Map<Uri, @Nullable Route[]> tables, RouteDigest digest) {}
 
-  /** A place on the chain: behind a change, or at its beginning. */
+  /** A position in the change list: its start, or after a change. */
   static class Place {
 
-    /** Written under the lock; to be read up to a place that was learnt under it. */
+    /** Written under the lock. Safe to read up to a position obtained under it. */
     @Nullable Change next;
   }
 
-  /** A change, and the place behind it. */
+  /** A change, and the position after it. */
   static final class Change extends Place {
 
     final Uri realm;
     final Route route;
     final boolean there;
 
-    /** Whether the route came, and is not an update of one that was there. */
+    /** Whether the route was added, not updated. */
     final boolean isNew;
 
     Change(Uri realm, Route route, boolean there, boolean isNew) {

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** Routes of a realm in messages of limited size: all that are gone, then those that have come. */
+/** Splits a realm's route changes into messages of limited size, removals first. */
 final class RouteBatches implements Iterator<Routes> {
 
-  /** The bytes of URIs with which a message is full, so that a frame stays far below its limit. */
+  /** The URI bytes at which a message is full, so that a frame stays far below its limit. */
   private static final int BYTES = 1 << 16;
 
   private final Uri realm;

@@ -25,9 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one link has to tell of this node's routes: all that there were when it was made, {@link
- * RoutesTold}, and then each change. Changes that have gathered meanwhile are told at once, and of
- * one route only what has become of it.
+ * The route messages for one link: a snapshot of this node's routes, {@link RoutesTold}, and then
+ * the changes. Pending changes are batched, and reduced to each route's net change.
  *
  * <pre>
  *   while (link can be written to) {
@@ -35,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *   }
  * </pre>
  *
- * <p>Threads: belongs to one thread. A link that cannot be written to for long has to end, since
- * changes stay in memory until they have been told.
+ * <p>Threads: belongs to one thread. A link that stays unwritable must end, because changes stay in
+ * memory until they are sent.
  */
 public final class RouteFeed {
 
@@ -57,7 +56,7 @@ public final class RouteFeed {
         .forEach((realm, table) -> untold.add(new RouteBatches(realm, NONE, RouteSet.in(table))));
   }
 
-  /** Returns the next message for the other node, or null when it knows everything. */
+  /** Returns the next message for the other node, or null if it is up to date. */
   public @Nullable ControlMessage next() {
     if (untold.isEmpty() && (toldAll || !wanted.isEmpty())) {
       look();
@@ -76,8 +75,8 @@ public final class RouteFeed {
   }
 
   /**
-   * Called when the other node has begun to use a realm, and knows no routes of it. {@link
-   * RoutesTold} comes once more when it does.
+   * Resends a realm's routes, because the other node has begun to use it. Another {@link
+   * RoutesTold} follows them.
    */
   public void wanted(Uri realm) {
     wanted.add(realm);
@@ -125,8 +124,8 @@ public final class RouteFeed {
   }
 
   /**
-   * The other node may have taken up some of the realm's routes since it began to use it, so each
-   * is taken away before it comes.
+   * Removes each route before adding it, because the other node may have installed some since it
+   * began to use the realm.
    */
   private void tellAgain(Uri realm, Route[] routes) {
     int size = Routes.MAX / 2;
@@ -136,7 +135,7 @@ public final class RouteFeed {
     }
   }
 
-  /** What has become of a realm's routes: those that are gone went before the others came. */
+  /** The net changes of a realm's routes. Removals apply before additions. */
   private static final class Changes {
 
     private final RouteSet gone = new RouteSet();

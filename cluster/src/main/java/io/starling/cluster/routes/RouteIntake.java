@@ -11,11 +11,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes up the routes that another node tells on one link. Nothing of them is kept here, but for
- * the names of realms that this node does not have or use: when it does, it asks for their routes.
+ * Installs the routes that arrive on one link. It keeps only the names of the realms that this node
+ * lacks or does not use, to request their routes later.
  *
- * <p>Threads: belongs to one thread. What {@link io.starling.router.port.RemoteRoutes} tells of
- * realms is handed to it there, in the same order.
+ * <p>Threads: belongs to one thread. The realm events of {@link
+ * io.starling.router.port.RemoteRoutes} are passed to that thread in order.
  */
 public final class RouteIntake {
 
@@ -27,13 +27,13 @@ public final class RouteIntake {
   private final Set<Uri> refused = new HashSet<>();
   private long requests;
 
-  /** Makes the intake of a new link; {@link Core#nodes} is told when the link has ended. */
+  /** Creates the intake of a new link. The link's end is reported to {@link Core#nodes}. */
   public RouteIntake(Core core, RemoteNode owner) {
     this.core = core;
     this.owner = owner;
   }
 
-  /** Takes up what the other node tells. */
+  /** Installs a batch, or notes its realm as refused. */
   public void take(Routes routes) {
     if (!core.install(owner, routes.realm(), routes.come(), routes.gone())) {
       refused.add(routes.realm());
@@ -41,9 +41,9 @@ public final class RouteIntake {
   }
 
   /**
-   * This node has got realms that it did not have.
+   * Called when this node has gained realms.
    *
-   * @return what to ask the other node for
+   * @return the requests for all refused realms
    */
   public List<RealmWanted> again() {
     List<RealmWanted> wanted = refused.stream().map(this::request).toList();
@@ -52,18 +52,18 @@ public final class RouteIntake {
   }
 
   /**
-   * This node has begun to use a realm.
+   * Called when this node has begun to use a realm.
    *
-   * @return what to ask the other node for, or null when it has told all that there is
+   * @return the request to send; null if none of its routes were refused
    */
   public @Nullable RealmWanted opened(Uri realm) {
     return refused.remove(realm) ? request(realm) : null;
   }
 
   /**
-   * This node has given up a realm, and the routes of others with it.
+   * Called when this node has closed a realm, and dropped its remote routes.
    *
-   * @return what to ask the other node for: clients may have begun to use the realm anew already
+   * @return the request to send, because clients may already use the realm again
    */
   public RealmWanted closed(Uri realm) {
     refused.remove(realm);

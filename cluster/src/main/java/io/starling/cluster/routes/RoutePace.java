@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RoutePace {
 
-  /** Sending can take one part in this many of the time. */
+  /** Sending may take 1/TIME_SHARE of the time. */
   private static final int TIME_SHARE = 50;
 
   /** The pauses that a quiet period saves up for a burst of changes. */

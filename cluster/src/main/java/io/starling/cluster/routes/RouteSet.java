@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes of a realm, each known by what {@link Route} says that it is known by: when it came and
- * the like make no difference. A table with open addressing, since a node may have millions of
- * routes and no more than a reference is to be spent on each.
+ * A realm's routes, keyed by their identity as {@link Route} defines it, which excludes details
+ * such as the creation time. It uses open addressing, so that each of millions of routes costs only
+ * a reference.
  */
 final class RouteSet {
 
@@ -51,7 +51,7 @@ final class RouteSet {
     }
     size--;
     int mask = table.length - 1;
-    // Those that were pushed behind this place move up, so that a search never meets a gap.
+    // Shifts later entries back, so that no probe sequence has a gap.
     for (int i = (free + 1) & mask; table[i] != null; i = (i + 1) & mask) {
       Route next = table[i];
       if (next != null && ((i - start(next)) & mask) >= ((i - free) & mask)) {
@@ -71,7 +71,7 @@ final class RouteSet {
     return in(table);
   }
 
-  /** Returns a copy of the table, which takes far less time than to go through it. */
+  /** Returns a copy of the array, which is far faster than iterating it. */
   @Nullable Route[] copy() {
     return table.clone();
   }
@@ -97,7 +97,7 @@ final class RouteSet {
     }
   }
 
-  /** Returns the place where a route is, or else where it belongs. */
+  /** Returns the slot that holds a route, or the free slot for it. */
   private int place(Route route) {
     int place = start(route);
     while (true) {

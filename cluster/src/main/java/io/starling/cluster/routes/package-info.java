@@ -1,6 +1,6 @@
 /**
- * The routes that nodes tell each other: what this node has to offer goes out, what others have
- * goes into the router's tables, which are the only place that keeps it.
+ * Route exchange: sends this node's subscriptions and registrations, and installs those of other
+ * nodes. Only the router's tables store remote routes.
  *
  * <pre>
  *   RemoteRoutes.changed -> OwnRoutes -> RouteFeed (one for each link) -> link
