@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The numbers that stand for constants between nodes: they stay as they are when constants are
- * added or change places.
+ * The wire codes of an enum's constants. They stay stable when constants are added or reordered.
  */
 final class Codes<E extends Enum<E>> {
 
@@ -16,11 +15,11 @@ final class Codes<E extends Enum<E>> {
   private final int[] codes;
 
   /**
-   * Gives all constants numbers from 0, in this order; it must never change but at its end.
+   * Numbers the constants from 0, in list order. Only ever append to that list.
    *
-   * @throws IllegalArgumentException when one is missing: it would be sent as another one
+   * @throws IllegalArgumentException if a constant is missing, because it would be sent as another
    */
-  @SuppressWarnings("EnumOrdinal") // Only the place in a table of this process.
+  @SuppressWarnings("EnumOrdinal") // Only an index within this process.
   Codes(Class<E> type, List<E> constants) {
     this.type = type;
     this.constants = constants;
@@ -53,7 +52,7 @@ final class Codes<E extends Enum<E>> {
     return constants.get((int) code);
   }
 
-  /** Returns a set of constants, a bit for each. */
+  /** Encodes a set of constants as a bit mask. */
   long bits(Set<E> set) {
     long bits = 0;
     for (E constant : set) {
@@ -62,7 +61,7 @@ final class Codes<E extends Enum<E>> {
     return bits;
   }
 
-  /** Returns the set of constants that another node sent; bits that are not known are left out. */
+  /** Decodes a bit mask, and ignores unknown bits. */
   Set<E> set(long bits) {
     Set<E> set = EnumSet.noneOf(type);
     for (int code = 0; code < constants.size(); code++) {

@@ -34,17 +34,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames of control messages.
+ * Encodes control messages as frames.
  *
  * <pre>
  *   length u32 of what follows, type u8, numbered fields ({@link FieldWriter})
  * </pre>
  *
- * <p>A type from 0x80 is ignored by nodes that do not know it, as are fields.
+ * <p>Nodes ignore unknown fields, and unknown types from 0x80 up.
  */
 public final class ControlCodec {
 
-  /** The greatest length of a frame that may be sent. */
+  /** The maximum length of a frame. */
   public static final int LENGTH_MAX = 1 << 23;
 
   private static final int BEAT = 1;
@@ -72,7 +72,7 @@ public final class ControlCodec {
   /**
    * Appends a message as a whole frame.
    *
-   * @throws IllegalArgumentException when it is larger than a frame may be; nothing is written then
+   * @throws IllegalArgumentException if it exceeds the frame limit; nothing is written then
    */
   public static void write(ControlMessage message, ByteBuf out) {
     int start = out.writerIndex();
@@ -133,9 +133,9 @@ public final class ControlCodec {
   /**
    * Reads a frame.
    *
-   * @param index where it begins, behind its length
-   * @return null for a message that may be ignored
-   * @throws WireViolation when it is not as the protocol wants it
+   * @param index its start, after the length prefix
+   * @return null for an unknown type that may be ignored
+   * @throws WireViolation if the frame is malformed
    */
   public static @Nullable ControlMessage read(ByteBuf buffer, int index, int length) {
     if (length < 1) {

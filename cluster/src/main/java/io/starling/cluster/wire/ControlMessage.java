@@ -8,16 +8,16 @@ import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.UUID;
 
-/** What two nodes tell each other about themselves, on the control connection of their link. */
+/** The messages on a link's control connection. */
 public sealed interface ControlMessage {
 
   /**
-   * Says that the node is there. Each heartbeat answers the last one of the other node, so that
-   * both know the round trip and how far their clocks are apart.
+   * Shows that the node is alive. Each heartbeat echoes the other node's last one, so that both can
+   * measure the round-trip time and the clock offset.
    *
-   * @param sentNanos the sender's {@link System#nanoTime()}, which the answer repeats
-   * @param answeredNanos what the last heartbeat of the receiver said; 0 when none has come yet
-   * @param heldNanos how long ago that heartbeat came; -1 when none has come yet
+   * @param sentNanos the sender's {@link System#nanoTime()}, which the answer echoes
+   * @param answeredNanos the {@code sentNanos} of the receiver's last heartbeat; 0 if none yet
+   * @param heldNanos how long ago that heartbeat arrived; -1 if none yet
    * @param clockMillis the sender's clock, in milliseconds since 1970
    * @param sessions the open sessions of the sender
    * @param isReply whether it only answers a heartbeat, and needs no answer itself
@@ -35,7 +35,6 @@ public sealed interface ControlMessage {
   @SuppressWarnings("exports") // Only the cluster itself reads it.
   record Suspects(List<Suspicion> suspicions) implements ControlMessage {
 
-    /** Makes an immutable copy. */
     public Suspects {
       suspicions = List.copyOf(suspicions);
     }
@@ -45,72 +44,66 @@ public sealed interface ControlMessage {
   @SuppressWarnings("exports") // Only the cluster itself reads it.
   record Forwarded(List<Parcel<Octets>> parcels) implements ControlMessage {
 
-    /** Makes an immutable copy. */
     public Forwarded {
       parcels = List.copyOf(parcels);
     }
   }
 
-  /** The node is about to stop: it takes no new calls, those in flight go on. */
+  /** The node is about to stop. It takes no new calls, but finishes those in flight. */
   record Leaving() implements ControlMessage {}
 
   /** Whether the node's disk has room for jobs, sent when the link begins and after each change. */
   record DiskState(boolean hasRoom) implements ControlMessage {}
 
   /**
-   * The node has ended its sessions and waits for the same message, by which the other one says
-   * that all its calls are answered. Then the link ends.
+   * The node has ended its sessions. The other node replies with the same message once all its
+   * calls are answered. Then the link ends.
    */
   record Parting() implements ControlMessage {}
 
-  /** The node ends the link without the reply to {@link Parting}, after so many events on it. */
+  /** The link's total of sent events, if the node ends it without a reply to {@link Parting}. */
   record EventsSent(long events) implements ControlMessage {}
 
   /** The nodes that the sender knows, so that the receiver can link to them as well. */
   record Peers(List<Peer> peers) implements ControlMessage {
 
-    /** Makes an immutable copy. */
     public Peers {
       peers = List.copyOf(peers);
     }
   }
 
   /**
-   * A node that another one knows.
+   * A node that the sender knows.
    *
-   * @param start rises with each start of the same id
-   * @param addresses where it is reached: {@code HOST:PORT}
+   * @param start increases with each start of the same id
+   * @param addresses its cluster addresses: {@code HOST:PORT}
    */
   record Peer(String name, UUID id, long start, List<String> addresses) {
 
-    /** Makes an immutable copy. */
     public Peer {
       addresses = List.copyOf(addresses);
     }
   }
 
   /**
-   * Routes of the sender in a realm. First all that there are, then {@link RoutesTold}, then each
-   * change.
+   * A batch of the sender's routes in a realm. A link carries a snapshot, then {@link RoutesTold},
+   * then the changes.
    *
-   * @param gone routes that are no more, to be taken away first
-   * @param come routes that are there now
+   * @param gone the removed routes, to be applied first
+   * @param come the added or updated routes
    */
   record Routes(Uri realm, List<Route> gone, List<Route> come) implements ControlMessage {
 
-    /**
-     * The most routes of one message, since a realm's tables are locked while they are taken up.
-     */
+    /** The maximum routes per message, because installing them locks the realm's tables. */
     public static final int MAX = 256;
 
-    /** Makes immutable copies. */
     public Routes {
       gone = List.copyOf(gone);
       come = List.copyOf(come);
     }
   }
 
-  /** The receiver knows all routes of the sender; what comes later are changes. */
+  /** Ends the snapshot of routes. Later batches are changes. */
   record RoutesTold() implements ControlMessage {}
 
   /** Asks for {@link RoutesConfirmed}. */
@@ -130,7 +123,6 @@ public sealed interface ControlMessage {
    */
   record RouteDigestWanted(List<Uri> skipped, boolean withRoutes) implements ControlMessage {
 
-    /** Makes an immutable copy. */
     public RouteDigestWanted {
       skipped = List.copyOf(skipped);
     }
@@ -139,7 +131,6 @@ public sealed interface ControlMessage {
   /** Some of the routes that the next {@link RouteDigest} covers. No change comes in between. */
   record ListedRoutes(Uri realm, List<Route> routes) implements ControlMessage {
 
-    /** Makes an immutable copy. */
     public ListedRoutes {
       routes = List.copyOf(routes);
     }
@@ -153,32 +144,31 @@ public sealed interface ControlMessage {
    */
   record RouteDigest(long count, long hash, List<Uri> skipped) implements ControlMessage {
 
-    /** Makes an immutable copy. */
     public RouteDigest {
       skipped = List.copyOf(skipped);
     }
   }
 
   /**
-   * What the sender makes its ids with, told when the link begins and whenever it changes.
+   * The sender's id key and tag, sent when the link begins and after each change.
    *
-   * @param origin the node that has drawn the key
-   * @param key the secret of the ids of subscriptions and registrations
+   * @param origin the node that generated the key
+   * @param key the secret from which subscription and registration ids are derived
    * @param keyInUse whether a node with clients has this key
    * @param tag the sender's number in session ids
-   * @param tagInUse whether the sender keeps it
+   * @param tagInUse whether the sender's tag is fixed
    */
   record Ids(UUID origin, Octets key, boolean keyInUse, int tag, boolean tagInUse)
       implements ControlMessage {}
 
-  /** Something about who belongs to the cluster; ignored by nodes that keep no table of members. */
+  /** A membership message; ignored by nodes that keep no member table. */
   @SuppressWarnings("exports") // Only the cluster itself reads it.
   record Members(MemberMessage message) implements ControlMessage {}
 
   /**
-   * Something about the durable state.
+   * A message of store replication.
    *
-   * @param content as {@code io.starling.cluster.antientropy.DurableCodec} writes it
+   * @param content encoded by {@code io.starling.cluster.antientropy.DurableCodec}
    */
   record Durable(Octets content) implements ControlMessage {}
 }

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * Reads what {@link FieldWriter} wrote. Whoever sent it, no more is allocated than the bytes that
- * are there allow, and all that is wrong is a {@link WireViolation}.
+ * Reads what {@link FieldWriter} wrote. Allocations are bounded by the input's size, and malformed
+ * input causes a {@link WireViolation}.
  *
  * <pre>
  *   FieldReader in = new FieldReader(buffer, index, length);
@@ -16,7 +16,7 @@ import java.util.UUID;
  *     switch (in.number()) {
  *       case 1 -> name = in.text();
  *       case 2 -> addresses.add(in.text());
- *       default -> {} // of a later version
+ *       default -> {} // from a later version
  *     }
  *   }
  * </pre>
@@ -30,17 +30,17 @@ public final class FieldReader {
   private int number;
   private int kind;
 
-  /** The value of an integer, the length of bytes. */
+  /** An integer field's value, or a bytes field's length. */
   private long value;
 
-  /** Makes a reader of a part of a buffer, which it neither keeps nor changes. */
+  /** Reads a range of a buffer, without retaining or changing the buffer. */
   public FieldReader(ByteBuf in, int index, int length) {
     this.in = in;
     this.at = index;
     this.end = index + length;
   }
 
-  /** Goes to the next field; false when there is none. */
+  /** Advances to the next field; returns false at the end. */
   public boolean next() {
     if (at == end) {
       return false;
@@ -62,18 +62,17 @@ public final class FieldReader {
     return true;
   }
 
-  /** Returns the number of the present field. */
+  /** Returns the current field's number. */
   public int number() {
     return number;
   }
 
-  /** Returns the present field as an integer. */
   public long integer() {
     expect(FieldWriter.INTEGER);
     return value;
   }
 
-  /** Returns the present field as an integer from 0 to a greatest one. */
+  /** Returns the current field as an integer from 0 to {@code max}. */
   public int integer(int max) {
     long found = integer();
     if (found < 0 || found > max) {
@@ -82,26 +81,23 @@ public final class FieldReader {
     return (int) found;
   }
 
-  /** Returns the present field as bytes. */
   public byte[] bytes() {
     byte[] bytes = new byte[length()];
     in.getBytes(start(), bytes);
     return bytes;
   }
 
-  /** Returns the present field as text. */
   public String text() {
     checkUtf8();
     return in.toString(start(), length(), StandardCharsets.UTF_8);
   }
 
-  /** Returns the present field as a URI, which may be malformed by the rules of WAMP. */
+  /** Returns the current field as a URI, without checking WAMP's URI rules. */
   public Uri uri() {
     checkUtf8();
     return Uri.of(in, start(), length());
   }
 
-  /** Returns the present field as a UUID. */
   public UUID uuid() {
     if (length() != 2 * Long.BYTES) {
       throw new WireViolation("field " + number + ": expected 16 bytes, found " + value);
@@ -109,12 +105,12 @@ public final class FieldReader {
     return new UUID(in.getLong(start()), in.getLong(start() + Long.BYTES));
   }
 
-  /** Returns the fields in the present field. */
+  /** Returns a reader for the fields nested in the current one. */
   public FieldReader fields() {
     return new FieldReader(in, start(), length());
   }
 
-  /** The violation that something must be there and is not. */
+  /** Returns the violation for a missing field. */
   static WireViolation missing(String what) {
     return new WireViolation("expected " + what + ", found none");
   }

@@ -7,17 +7,17 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Appends numbered fields to a buffer: what a reader does not know it can skip, so that later
- * versions can say more.
+ * Appends numbered fields to a buffer. A reader can skip unknown fields, so later versions can add
+ * some.
  *
  * <pre>
  *   field    varint (number * 2 + kind), value
  *   kind 0   an integer: varint
- *   kind 1   bytes: their length as varint, and they themselves; text, UUIDs and fields are bytes
+ *   kind 1   bytes: varint length, then the content; also for text, UUIDs and nested fields
  *   varint   seven bits an octet, the lowest first, the highest bit set in all but the last
  * </pre>
  *
- * <p>Fields may come in any order, and several times: that is a list.
+ * <p>Fields may come in any order. A repeated field is a list.
  *
  * <pre>
  *   FieldWriter out = new FieldWriter(buffer);
@@ -34,7 +34,6 @@ public final class FieldWriter {
 
   private final ByteBuf out;
 
-  /** Makes a writer that appends to a buffer. */
   public FieldWriter(ByteBuf out) {
     this.out = out;
   }
@@ -45,19 +44,17 @@ public final class FieldWriter {
     varint(value);
   }
 
-  /** Appends bytes. */
   public void bytes(int number, byte[] value) {
     head(number, BYTES);
     varint(value.length);
     out.writeBytes(value);
   }
 
-  /** Appends a text as UTF-8. */
+  /** Appends a string as UTF-8. */
   public void text(int number, String value) {
     bytes(number, value.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Appends a URI. */
   public void uri(int number, Uri value) {
     head(number, BYTES);
     varint(value.byteLength());
@@ -72,13 +69,13 @@ public final class FieldWriter {
     out.writeLong(value.getLeastSignificantBits());
   }
 
-  /** Appends fields as one field: what {@code content} writes, less than 256 MiB. */
+  /** Appends a nested message that {@code content} writes. It must be smaller than 256 MiB. */
   public void fields(int number, Consumer<FieldWriter> content) {
     head(number, BYTES);
     int start = out.writerIndex();
     out.writeZero(LENGTH_OCTETS);
     content.accept(this);
-    // The length is known now; a varint may be longer than it has to be.
+    // Fills in the length, as a varint padded to the reserved size.
     int length = out.writerIndex() - start - LENGTH_OCTETS;
     if (length >>> (7 * LENGTH_OCTETS) != 0) {
       throw new IllegalArgumentException("a field of " + length + " bytes is too large");

@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads frames of a lane, none beyond its end. Works on an array: that of a heap buffer, or a copy
- * of what stands before the payload in a direct one.
+ * Reads the frames of a lane, with bounds checks. It works on an array: a heap buffer's own, or a
+ * copy of the fields before the payload of a direct buffer.
  */
 final class FrameReader {
 
@@ -35,17 +35,17 @@ final class FrameReader {
   private ByteBuf buffer = Unpooled.EMPTY_BUFFER;
   private byte[] copy = NOTHING;
 
-  /** The octets from {@code at} to {@code limit}, perhaps not yet all up to the frame's end. */
+  /** Valid from {@code at} to {@code limit}, which may be before the frame's end. */
   private byte[] bytes = NOTHING;
 
   private int at;
   private int limit;
   private int end;
 
-  /** What an index in the array is more than the same one in the buffer. */
+  /** An array index minus the corresponding buffer index. */
   private int shift;
 
-  /** Begins with the frame in a part of a buffer; {@link #release()} must follow. */
+  /** Starts to read a frame; {@link #release()} must follow. */
   void begin(ByteBuf source, int index, int length) {
     buffer = source;
     if (source.hasArray()) {
@@ -63,7 +63,7 @@ final class FrameReader {
     }
   }
 
-  /** Lets the buffer go. */
+  /** Drops the reference to the buffer. */
   void release() {
     buffer = Unpooled.EMPTY_BUFFER;
     bytes = NOTHING;
@@ -98,9 +98,9 @@ final class FrameReader {
   }
 
   /**
-   * Reads how many things follow.
+   * Reads an item count, and checks it against the rest of the frame.
    *
-   * @param size the least number of octets that one takes
+   * @param size the minimum size of an item in bytes
    */
   int count(int size) {
     long count = varint();
@@ -140,7 +140,7 @@ final class FrameReader {
     return name;
   }
 
-  /** Reads a name as text, or nothing where a flag is 0. */
+  /** Reads a name as a string, or returns null if its flag is 0. */
   @Nullable String text(int there) {
     return there == 0 ? null : name().text();
   }

@@ -6,28 +6,27 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the frames in what a connection brings: a length of four bytes, and so many bytes behind
- * it. Frames are handed on where they were received; only one that is not complete is copied.
+ * Splits a connection's input into frames with a four-byte length prefix. Frames are passed on in
+ * place, and only an incomplete one is copied.
  *
  * <p>Threads: confined to the connection's loop.
  */
 public final class FrameSplitter {
 
-  /** Takes a frame. */
   public interface Frames {
 
     /**
-     * A frame came.
+     * Handles a frame.
      *
      * @param in borrowed
-     * @param index where the frame begins, behind its length
+     * @param index the frame's start, after the length prefix
      */
     void frame(ByteBuf in, int index, int length);
   }
 
   public static final int HEAD = Integer.BYTES;
 
-  /** Incomplete frames get no more memory than this beyond a multiple of what has arrived. */
+  /** An incomplete frame is allocated at most this plus a multiple of its received bytes. */
   private static final int AHEAD = 64 << 10;
 
   private static final int GROWTH = 8;
@@ -37,16 +36,16 @@ public final class FrameSplitter {
   private @Nullable ByteBuf begun;
 
   /**
-   * Makes a splitter.
+   * Creates a splitter.
    *
-   * @param lengthMax the greatest length of a frame; a longer one is a {@link WireViolation}
+   * @param lengthMax the maximum frame length; a longer frame is a {@link WireViolation}
    */
   public FrameSplitter(ByteBufAllocator allocator, int lengthMax) {
     this.allocator = allocator;
     this.lengthMax = lengthMax;
   }
 
-  /** Returns some content as a frame. */
+  /** Returns the content with a length prefix. */
   public static ByteBuf framed(ByteBufAllocator allocator, byte[] content) {
     return allocator
         .directBuffer(HEAD + content.length)
@@ -54,12 +53,12 @@ public final class FrameSplitter {
         .writeBytes(content);
   }
 
-  /** Changes the greatest length, also while frames are handed on. */
+  /** Changes the maximum length. A frame handler may call this. */
   public void setLengthMax(int lengthMax) {
     this.lengthMax = lengthMax;
   }
 
-  /** Hands on the frames that are complete now, and keeps the rest. */
+  /** Passes on the complete frames, and buffers the rest. */
   public void split(ByteBuf in, Frames frames) {
     ByteBuf kept = begun;
     if (kept != null && !complete(kept, in, frames)) {
@@ -99,7 +98,7 @@ public final class FrameSplitter {
     return length;
   }
 
-  /** Continues a kept frame; false when it is still not complete. */
+  /** Continues a buffered frame; returns false if it is still incomplete. */
   private boolean complete(ByteBuf kept, ByteBuf in, Frames frames) {
     if (!fill(kept, in, HEAD)) {
       return false;
@@ -125,7 +124,7 @@ public final class FrameSplitter {
     return kept.readableBytes() >= size;
   }
 
-  /** Lets go of what is kept. */
+  /** Releases the buffered input. */
   public void release() {
     ByteBuf kept = begun;
     begun = null;

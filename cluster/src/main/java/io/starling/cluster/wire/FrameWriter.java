@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes frames of a lane. What stands before the payload is collected in an array, which is cheaper
- * than a buffer's checks for each octet, and goes to the buffer in one piece.
+ * Writes the frames of a lane. The fields before the payload are collected in an array and copied
+ * at once, which avoids a buffer's checks for each byte.
  */
 final class FrameWriter {
 
@@ -27,19 +27,19 @@ final class FrameWriter {
   private static final int KEPT_MAX = 1 << 16;
   private static final int VARINT_MAX = 10;
 
-  /** None of them has more than three bytes. */
+  /** A {@code char} takes at most three bytes in UTF-8. */
   private static final int SLOT_CHARACTERS_MAX = Frames.SLOT_BYTES_MAX / 3;
 
-  /** What the reader knows; null when it reads each frame alone. */
+  /** The names that the reader knows; null if each frame is self-contained. */
   private @Nullable SentNames names;
 
   private byte[] bytes = new byte[INITIAL];
   private int length;
 
   /**
-   * Makes a writer.
+   * Creates a writer.
    *
-   * @param isAlone whether each frame is read without those before it
+   * @param isAlone whether each frame must be self-contained
    */
   FrameWriter(boolean isAlone) {
     this.names = isAlone ? null : new SentNames();
@@ -49,7 +49,7 @@ final class FrameWriter {
     this.names = names;
   }
 
-  /** Begins a frame; what was begun before is gone. */
+  /** Begins a frame, and discards any unfinished one. */
   void begin(int type, int flags) {
     if (bytes.length > KEPT_MAX) {
       bytes = new byte[INITIAL];
@@ -83,7 +83,7 @@ final class FrameWriter {
     }
   }
 
-  /** Does as if the receiver knew no names, since a frame that gave slots did not get out. */
+  /** Assumes that the receiver knows no names, as after an unsent frame that assigned slots. */
   void forgetNames() {
     if (names != null) {
       names.clear();
@@ -102,7 +102,7 @@ final class FrameWriter {
     length += Long.BYTES;
   }
 
-  /** Writes a number that is small as a rule, and not negative. */
+  /** Writes a non-negative number that is usually small. */
   void varint(long value) {
     ensure(VARINT_MAX);
     long rest = value;
@@ -113,7 +113,7 @@ final class FrameWriter {
     bytes[length++] = (byte) rest;
   }
 
-  /** Writes a name, or nothing for null: what stands before tells. */
+  /** Writes a name, or nothing for null. An earlier flag marks its presence. */
   void name(@Nullable Uri name) {
     if (name != null && !isKnown(name, name.length())) {
       int count = name.byteLength();
@@ -124,7 +124,7 @@ final class FrameWriter {
     }
   }
 
-  /** Writes a name, or nothing for null: what stands before tells. */
+  /** Writes a name, or nothing for null. An earlier flag marks its presence. */
   void name(@Nullable String name) {
     if (name != null && !isKnown(name, name.length())) {
       bytes(name.getBytes(StandardCharsets.UTF_8));
@@ -143,7 +143,7 @@ final class FrameWriter {
     length += source.length;
   }
 
-  /** Writes the slot of a name; when the receiver does not know the name it is to be spelt. */
+  /** Writes a name's slot. Returns false if the name itself must follow. */
   private boolean isKnown(Object name, int characters) {
     int slot =
         names == null || characters > SLOT_CHARACTERS_MAX ? Frames.NO_SLOT : names.slot(name);

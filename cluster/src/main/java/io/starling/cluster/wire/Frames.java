@@ -1,6 +1,6 @@
 package io.starling.cluster.wire;
 
-/** The numbers of frames on lanes; the package says what stands where. */
+/** The type codes and flags of lane frames. The package documentation has the layout. */
 final class Frames {
 
   static final int PUBLISHED = 1;
@@ -16,10 +16,10 @@ final class Frames {
   static final int RELAYED = 11;
   static final int COMPRESSED = 12;
 
-  /** The least type that a node may ignore, of frames of all connections. */
+  /** On any connection, a node may ignore unknown types from this one up. */
   static final int MAY_BE_IGNORED = 0x80;
 
-  // Flags of single types.
+  // Flags, by frame type.
 
   static final int TOLD = 1;
   static final int RECEIVERS = 2;
@@ -37,19 +37,18 @@ final class Frames {
   static final int NEWS = 1;
   static final int TO_CLIENT = 1;
 
-  /** The slots for names that the receiver of a lane has. */
+  /** The number of name slots at a lane's receiver. */
   static final int SLOTS = 1 << 12;
 
-  /** Beside a slot: it gets the name that follows. */
+  /** Added to a slot: the name follows, and is stored there. */
   static final int SLOT_GIVEN = 0x1000;
 
-  /** In place of a slot: the name that follows gets none. */
+  /** Instead of a slot: the name follows, and is not stored. */
   static final int NO_SLOT = 0x2000;
 
-  /** The most bytes of a name that gets a slot. */
+  /** The maximum size of a name that gets a slot. */
   static final int SLOT_BYTES_MAX = 768;
 
-  /** Returns the bit of something that is there, else 0. */
   static int flag(int bit, boolean there) {
     return there ? bit : 0;
   }

@@ -39,15 +39,15 @@ import io.starling.wamp.message.YieldOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what the {@link LaneWriter} of another node wrote. There is one for each incoming data
- * connection, since it remembers the names that were spelt there. What clients said is not looked
- * at: the other node has checked it.
+ * Reads the frames of another node's {@link LaneWriter}. Each data connection has its own, because
+ * it holds the connection's name slots. Client input is not validated again: the other node has
+ * checked it.
  *
  * <p>Threads: belongs to one thread.
  */
 public final class LaneReader {
 
-  /** The greatest length of a frame, its first four octets not counted. */
+  /** The maximum length of a frame, without its length prefix. */
   public static final int LENGTH_MAX = 1 << 27;
 
   private final FrameReader frame = new FrameReader();
@@ -58,10 +58,10 @@ public final class LaneReader {
   /**
    * Reads a frame.
    *
-   * @param buffer borrowed by the payload of the message: who keeps that retains it
-   * @param index where the frame begins, behind its length
-   * @return null for a message that may be ignored
-   * @throws WireViolation when the frame is not as the protocol wants it
+   * @param buffer the message's payload borrows it, and must be retained to be kept
+   * @param index the frame's start, after the length prefix
+   * @return null for a type that may be ignored
+   * @throws WireViolation if the frame is malformed
    */
   public @Nullable NodeMessage read(ByteBuf buffer, int index, int length) {
     frame.begin(buffer, index, length);

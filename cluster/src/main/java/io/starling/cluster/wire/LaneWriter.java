@@ -92,7 +92,7 @@ public final class LaneWriter {
     this.frame = new FrameWriter(isAlone);
   }
 
-  /** Returns a writer of messages that are kept: each can be read without those before it. */
+  /** Returns a writer of self-contained frames, for messages that are kept. */
   public static LaneWriter ofSingles() {
     return new LaneWriter(true);
   }
@@ -108,10 +108,10 @@ public final class LaneWriter {
   }
 
   /**
-   * Appends a message as a whole frame. A payload that was received is copied as it is.
+   * Appends a message as a whole frame. An encoded payload is copied unchanged.
    *
-   * @throws IllegalArgumentException when the payload has an object that is not an application
-   *     value, or is larger than a frame may be; nothing is written then
+   * @throws IllegalArgumentException if the payload contains an object that is not an application
+   *     value, or exceeds the frame limit; nothing is written then
    */
   public void write(NodeMessage message, ByteBuf out) {
     int start = out.writerIndex();

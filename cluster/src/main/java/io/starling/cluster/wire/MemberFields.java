@@ -15,13 +15,13 @@ import java.util.UUID;
  * The fields of a table of members, for all messages that carry one.
  *
  * <pre>
- *   message    1 table, 2 whether it is all that the sender knows; or 3 the hash of its table
- *   table      1 member, many; 2 id of a node that was forgotten, many
+ *   message    1 table, 2 whether it is the sender's whole table; or 3 the hash of its table
+ *   table      1 member, many; 2 id of a removed node, many
  *   member     1 id, 2 life, 3 revision, 4 name, 5 address, 6 id of a missing link, many
  *   life       1 number, 2 process, 3 when it started, in milliseconds since 1970
  * </pre>
  */
-@SuppressWarnings("exports") // Only the cluster itself asks.
+@SuppressWarnings("exports") // Only the cluster itself uses it.
 public final class MemberFields {
 
   private MemberFields() {}
@@ -78,7 +78,7 @@ public final class MemberFields {
   /**
    * Reads a table.
    *
-   * @throws WireViolation when a record lacks what each one has
+   * @throws WireViolation if a record lacks a required field
    */
   public static MemberTable read(FieldReader in) {
     List<Member> members = new ArrayList<>();

@@ -5,12 +5,11 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Bytes as a value: keys, proofs and tickets. They are compared in a time that does not tell where
- * they differ, and never shown. Immutable.
+ * An immutable byte string for keys, proofs and tickets. It is compared in constant time, and never
+ * printed.
  */
 public final class Octets {
 
-  /** None. */
   public static final Octets NONE = new Octets(new byte[0]);
 
   private final byte[] bytes;
@@ -24,7 +23,6 @@ public final class Octets {
     return new Octets(bytes.clone());
   }
 
-  /** Draws bytes. */
   public static Octets random(int length, RandomGenerator random) {
     byte[] bytes = new byte[length];
     random.nextBytes(bytes);

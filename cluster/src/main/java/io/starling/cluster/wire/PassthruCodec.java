@@ -4,7 +4,7 @@ import static io.starling.cluster.wire.Frames.flag;
 
 import io.starling.wamp.message.Passthru;
 
-/** Payload passthru attributes: an octet that says which there are, then those. */
+/** Encodes payload passthru attributes: a byte of presence flags, then the values. */
 final class PassthruCodec {
 
   private static final int SERIALIZER = 1;

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Black and white lists: an octet that says which there are, then those. */
+/** Encodes black and white lists: a byte of presence flags, then the lists. */
 final class ReceiversCodec {
 
   private static final int EXCLUDE = 1;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The fields of a route. What many routes have in common is shared by those that one instance has
- * read, since tables keep them.
+ * Encodes routes. Consecutive routes that one instance reads share equal options and features,
+ * because the tables keep them.
  */
 final class RouteFields {
 
@@ -108,7 +108,7 @@ final class RouteFields {
     }
   }
 
-  /** Adds the route to a list; not one of a kind that only later versions know. */
+  /** Reads a route into a list. Skips kinds that only later versions know. */
   void read(FieldReader in, List<Route> routes) {
     long kind = INTEREST;
     MatchPolicy match = MatchPolicy.EXACT;

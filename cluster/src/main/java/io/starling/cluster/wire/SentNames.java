@@ -4,9 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The slots that the receiver of a lane keeps names in, as its sender knows them. A name has two
- * slots to choose from, and takes that which was used less lately: what every message mentions
- * stays, also when many others come by once.
+ * The sender's copy of the name slots at a lane's receiver. It is a two-way set-associative LRU
+ * cache, so a frequent name stays even if many others occur once.
  */
 public final class SentNames {
 
@@ -36,9 +35,9 @@ public final class SentNames {
   }
 
   /**
-   * Finds the slot of a name.
+   * Finds or assigns the slot of a name.
    *
-   * @return the slot that has it, or with {@link Frames#SLOT_GIVEN} that which it got now
+   * @return the slot, with {@link Frames#SLOT_GIVEN} set if it is newly assigned
    */
   int slot(Object name) {
     int pair = (name.hashCode() * MIX) >>> (Integer.SIZE - pairsLog);
@@ -55,7 +54,7 @@ public final class SentNames {
     return Frames.SLOT_GIVEN | slot;
   }
 
-  /** Forgets what the receiver knows: it will be told again. */
+  /** Clears all slots, so that each name is sent again. */
   void clear() {
     Arrays.fill(names, null);
   }

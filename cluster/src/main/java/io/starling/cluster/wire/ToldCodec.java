@@ -7,7 +7,7 @@ import io.starling.wamp.message.Discloser;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What receivers are told: an octet that says what there is, then that. */
+/** Encodes the details for receivers: a byte of presence flags, then the values. */
 final class ToldCodec {
 
   private static final int DISCLOSED = 1;

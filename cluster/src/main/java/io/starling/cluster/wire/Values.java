@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What routers say themselves and custom attributes, as CBOR. Both are rare: most payloads are
+ * Encodes router-generated payloads and custom attributes as CBOR. Both are rare: most payloads are
  * copied as they were received.
  *
  * <p>Threads: safe. Each thread has one serializer for all its connections and histories, because a
@@ -31,7 +31,7 @@ final class Values {
 
   /** Encodes a payload that is not empty, on the heap. */
   static EncodedPayload encode(Payload payload) {
-    // Serializers know payloads as parts of messages only.
+    // A serializer encodes a payload only inside a message.
     ByteBuf message = Unpooled.buffer();
     Serializer cbor = CBOR.get();
     cbor.write(new Yield(1, YieldOptions.DEFAULT, payload), message);

@@ -1,8 +1,8 @@
 package io.starling.cluster.wire;
 
 /**
- * Another node sent bytes that are not as the protocol wants them: the link ends. The text says
- * what was expected and what was found. It has no stack trace, since others can cause it at will.
+ * A protocol violation by another node, which ends the link. The text says what was expected and
+ * what was found. It has no stack trace, because a peer can cause it at will.
  */
 public final class WireViolation extends RuntimeException {
 
