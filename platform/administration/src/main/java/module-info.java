@@ -1,6 +1,5 @@
 /**
- * How a node is administered: the procedures, what they have done, backups, and the first
- * administrator.
+ * Node administration: the procedures, the audit log, backups, and the first administrator's login.
  *
  * <p>Start here: {@link io.starling.administration.AdminProcedures}.
  */

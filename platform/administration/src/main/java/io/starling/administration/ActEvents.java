@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Publishes what was changed: on {@code starling.user.added} and the like, and on the same topic
- * under {@code bondy.}, in the realm that it was about and in the master realm.
+ * Publishes an event for each change, such as {@code starling.user.added}, and a copy under {@code
+ * bondy.}. Events go to the affected realm and to the master realm.
  *
- * <p>The arguments are those of Bondy: the realm, and unless it is about the realm itself, the name
- * of the object. Keywords tell who has called which procedure.
+ * <p>The arguments are Bondy's: the realm, then the object's name unless the object is the realm.
+ * Keywords identify the caller and the procedure.
  *
  * <p>Threads: safe for all.
  */
@@ -24,7 +24,6 @@ public final class ActEvents implements AdminAct.Witness {
   private final Router router;
   private final Uri masterRealm;
 
-  /** Makes a witness that publishes by a router. */
   public ActEvents(Router router, Uri masterRealm) {
     this.router = router;
     this.masterRealm = masterRealm;
@@ -59,7 +58,7 @@ public final class ActEvents implements AdminAct.Witness {
 
   private void publish(Uri realm, String topic, List<String> args, Map<String, Object> kwargs) {
     router.client().publish(realm, Uri.of(OURS + topic), new ValuePayload(args, kwargs));
-    // Bondy tells the name alone here, and here only.
+    // For this one topic, Bondy sends the name without the realm.
     List<String> bondyArgs = topic.equals("user.added") ? List.of(args.getLast()) : args;
     router.client().publish(realm, Uri.of(BONDY + topic), new ValuePayload(bondyArgs, kwargs));
   }

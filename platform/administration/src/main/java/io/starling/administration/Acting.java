@@ -13,9 +13,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call while it is carried out, and what it changes.
+ * Tracks a running call and its changes, and reports them as an {@code AdminAct}.
  *
- * <p>Threads: belongs to the thread that carries it out.
+ * <p>Threads: confined to the thread that runs the call.
  */
 final class Acting {
 
@@ -67,7 +67,7 @@ final class Acting {
     return value instanceof String || value instanceof Number || value instanceof Boolean;
   }
 
-  /** Records a result that only counts, such as the number of deleted events. */
+  /** Audits a result that consists only of counts, such as the number of deleted events. */
   void returned(@Nullable Object result) {
     if (admitted != null
         && (result instanceof Number
@@ -85,10 +85,10 @@ final class Acting {
   }
 
   /**
-   * Tells of the call.
+   * Reports the call to the witness if it is audited or was denied.
    *
-   * @param error what it was answered with, or null
-   * @return whether that is on record, as far as it has to be
+   * @param error the call's error, or null
+   * @return false if a required audit entry could not be written
    */
   boolean ended(@Nullable String error) {
     boolean isChange = procedure.changes() && (admitted == null || !admitted.isPreview());
@@ -151,7 +151,7 @@ final class Acting {
     return procedure.name().substring(0, procedure.name().lastIndexOf('.'));
   }
 
-  /** Returns the user whom the call is about, or null. */
+  /** Returns the call's target user, or null. */
   private @Nullable User userIn(Realm in) {
     return switch (kind()) {
       case "user", "oauth2.client", "oauth2.resource_owner" -> in.user(object);

@@ -9,17 +9,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of an administrative procedure that changes something, when it has been carried out or
- * refused, or any call that its procedure has denied: what is published and kept on record.
+ * An administrative call to publish and audit: a completed or refused call of an audited procedure,
+ * or any call that its procedure has denied.
  *
- * @param call who called, from where, and the procedure as it was called
+ * @param call the caller, their origin, and the URI that they called
  * @param procedure the procedure's name, without the prefix
- * @param realm the realm that it was about; when it was refused before that was clear, the caller's
- * @param object the name of what it was about; empty if that is the whole realm, or is not known
- * @param arguments by their names, without secrets; empty if the call was refused
- * @param before the object before the call, without secrets; null when it was not there
- * @param after the object after the call; null when it is not there
- * @param topic the topic on which the change is told, without the prefix; null when nothing changed
+ * @param realm the target realm; the caller's realm if the call was refused before that was known
+ * @param object the target object's name; empty if it is the whole realm, or unknown
+ * @param arguments by name, without secrets; empty if the call was refused
+ * @param before the object before the call, without secrets; null if it did not exist
+ * @param after the object after the call; null if it does not exist
+ * @param topic the topic of the change event, without the prefix; null if nothing changed
  * @param error why the call was refused, or why its action has failed; otherwise null
  */
 public record AdminAct(
@@ -36,14 +36,14 @@ public record AdminAct(
   /** The session that has made a call. */
   public record Caller(Uri realm, Principal principal, long session, Origin origin) {}
 
-  /** Is told of acts, on the thread that carries them out, before they are answered. */
+  /** Observes acts on the thread that runs them, before the caller gets the response. */
   @FunctionalInterface
   public interface Witness {
 
-    /** Nobody. */
+    /** Ignores all acts. */
     Witness NONE = act -> true;
 
-    /** Several: each is told, also when one before it cannot keep the act. */
+    /** Combines witnesses. Each sees every act, even if an earlier one failed to record it. */
     static Witness all(List<Witness> witnesses) {
       return new Witness() {
         @Override
@@ -67,16 +67,15 @@ public record AdminAct(
       };
     }
 
-    /** Returns whether nothing may be changed now, because it could not be kept on record. */
+    /** Returns whether changes must be refused now, because they could not be recorded. */
     default boolean refuses() {
       return false;
     }
 
     /**
-     * Tells of an act.
+     * Reports an act.
      *
-     * @return whether the caller may take it for done; if not, they are told that it is not on
-     *     record
+     * @return false if the caller must get an error because the act was not recorded
      */
     boolean saw(AdminAct act);
 

@@ -20,13 +20,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of an administrative procedure: the realm that it is about and its arguments.
+ * A call of an administrative procedure, with its target realm and its arguments.
  *
- * <p>Threads: belongs to the thread that carries it out.
+ * <p>Threads: confined to the thread that runs the call.
  */
 public final class AdminCall {
 
-  /** The most that an answer tells: who has more reads the first ones, and calls again. */
+  /** The maximum number of warnings in a response. A caller fixes these, and calls again. */
   private static final int REMARKS_MAX = 50;
 
   private static final String ERROR = "error";
@@ -45,10 +45,10 @@ public final class AdminCall {
   private @Nullable AdminProcedures procedures;
 
   /**
-   * Makes one.
+   * Creates a call.
    *
-   * @param realm the realm that the call is about
-   * @param args the arguments without the name of that realm in front of them
+   * @param realm the target realm
+   * @param args the arguments, without a leading realm name
    */
   AdminCall(ServiceCall call, Realm realm, List<@Nullable Object> args) {
     this.call = call;
@@ -56,17 +56,17 @@ public final class AdminCall {
     this.args = args;
   }
 
-  /** Returns the call as the router has it. */
+  /** Returns the router's underlying call. */
   public ServiceCall call() {
     return call;
   }
 
-  /** Returns the realm that the call is about. */
+  /** Returns the target realm. */
   public Realm realm() {
     return realm;
   }
 
-  /** Returns the realm that the call is about, as a change has it. */
+  /** Returns the target realm in a change's draft; throws if it was deleted. */
   Realm realm(SecurityDirectory draft) {
     Realm present = draft.realm(realm.uri());
     if (present == null) {
@@ -75,7 +75,7 @@ public final class AdminCall {
     return present;
   }
 
-  /** Names the object that the call is about, where the arguments do not, or must not be told. */
+  /** Names the call's target object, if the arguments lack its name or are secret. */
   public void about(String name) {
     object = name;
   }
@@ -145,14 +145,14 @@ public final class AdminCall {
     procedures = all;
   }
 
-  /** Adds a remark to the answer about the documents of the call, once. */
+  /** Adds a warning about the call's documents to the response. Duplicates are dropped. */
   void remark(DocumentProblem remark) {
     if (remarks.size() < REMARKS_MAX) {
       remarks.add(remark.toString());
     }
   }
 
-  /** Adds a remark to the answer on what does not go together in a realm, though it was taken. */
+  /** Adds warnings, such as inconsistencies in a realm that was still accepted. */
   void remark(List<String> findings) {
     findings.forEach(finding -> remark(new DocumentProblem("", finding)));
   }
@@ -196,17 +196,17 @@ public final class AdminCall {
     return hasRefusal;
   }
 
-  /** Returns what people should be told, though the call was carried out. */
+  /** Returns the warnings for a successful call's response. */
   List<String> remarks() {
     return List.copyOf(remarks);
   }
 
-  /** Tells whether there is an argument that is not null. */
+  /** Returns whether an argument is present and not null. */
   public boolean has(int index) {
     return index < args.size() && args.get(index) != null;
   }
 
-  /** Returns an argument as it came. */
+  /** Returns an argument without checking its type. */
   public @Nullable Object value(int index) {
     return args.get(index);
   }
@@ -307,7 +307,7 @@ public final class AdminCall {
                 AdminException.invalid(name + ": expected a positive duration such as 30s or 5m"));
   }
 
-  /** Returns an instant, which can be counted in milliseconds if the caller has given it. */
+  /** Returns an instant. A value from the caller is checked to fit into epoch milliseconds. */
   public Instant instantKeyword(String name, Instant otherwise) {
     String text = textKeyword(name);
     return text == null

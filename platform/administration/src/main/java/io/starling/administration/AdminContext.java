@@ -24,15 +24,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What administrative procedures work with.
+ * The dependencies of administrative procedures.
  *
  * @param directory the realms
- * @param changes carries changes out
- * @param maker makes stored forms of passwords in clear
- * @param checker judges passwords in clear
- * @param routing what the router has to know of a new realm
- * @param witness is told of what was changed, and of what was refused
- * @param uploads what is too long for one message
+ * @param changes applies changes
+ * @param maker hashes plaintext passwords
+ * @param checker verifies plaintext passwords
+ * @param routing provides the routing settings of a new realm
+ * @param witness observes changes and refusals
+ * @param uploads holds documents and results that are too large for one message
  */
 public record AdminContext(
     SecurityDirectory directory,
@@ -45,15 +45,14 @@ public record AdminContext(
 
   private static final String UPDATE_USERS = "user.update";
 
-  /** Judges a password in clear. */
+  /** Verifies a plaintext password. */
   @FunctionalInterface
   public interface PasswordChecker {
 
-    /** Returns whether it is the user's. */
     boolean isPasswordOf(User user, String password);
   }
 
-  /** Returns what distinguishes a realm from a document of it. */
+  /** Compares a realm with a document that describes it. */
   RealmDifference difference(
       SecurityDirectory from, RealmContent wanted, Predicate<Role> prunes, Set<String> replaced) {
     Uri uri = wanted.definition().uri();
@@ -61,7 +60,7 @@ public record AdminContext(
         from.realm(uri), wanted, prunes, replaced, user -> changes.keeps(uri, user.username()));
   }
 
-  /** Reads documents of objects of a realm, for a call whose answer has the remarks on them. */
+  /** Returns a parser for a realm's objects, which adds its warnings to the call's response. */
   ObjectDocuments documents(AdminCall call, Realm realm) {
     return documents(call, realm, maker);
   }
@@ -71,8 +70,8 @@ public record AdminContext(
   }
 
   /**
-   * Returns whether a caller has been granted a procedure by name: a grant for all URIs, as
-   * applications like to have it, does not make administrators.
+   * Returns whether a caller has a grant that names the procedure. A grant for all URIs, which is
+   * common for applications, does not make an administrator.
    */
   boolean isAdministrator(Realm realm, Principal caller, Uri procedure) {
     Policy.Subject subject = Subjects.of(realm, ByName.of(realm), caller.rights());
@@ -80,8 +79,8 @@ public record AdminContext(
   }
 
   /**
-   * Returns the user who a caller is; null for anonymous callers and for those whom somebody else
-   * vouches for, though there may be a user of the same name.
+   * Returns the caller's stored user. Returns null for anonymous and externally authenticated
+   * callers, even if a user has the same name.
    */
   @Nullable User userOf(ServiceCall call) {
     Realm own = directory.realm(call.realm());
@@ -89,7 +88,7 @@ public record AdminContext(
     return own == null || rights.isVouched() ? null : own.user(rights.subject());
   }
 
-  /** Returns whether a call is by the user whom it is about. */
+  /** Returns whether the caller is the given user of the target realm. */
   boolean isAboutTheCaller(AdminCall call, String username) {
     User caller = userOf(call.call());
     return caller != null
@@ -98,8 +97,8 @@ public record AdminContext(
   }
 
   /**
-   * Returns whether a caller may do for other users what all may be granted to do for themselves:
-   * they could as well change those users, which is granted by name.
+   * Returns whether a caller may use self-service procedures for other users. That needs a grant
+   * that names {@code user.update}, with which the caller could change those users anyway.
    */
   boolean mayForOthers(ServiceCall call) {
     Realm own = directory.realm(call.realm());
@@ -109,14 +108,14 @@ public record AdminContext(
   }
 
   /**
-   * Returns whether the caller's credential reaches something of their user that has these roles;
-   * empty for all roles.
+   * Returns whether the caller may access a credential of their user that has these roles. An empty
+   * set means all roles.
    */
   boolean reaches(AdminCall call, Set<String> roles) {
     return Roles.covers(call.realm(), call.call().principal(), roles) || mayForOthers(call.call());
   }
 
-  /** Refuses a call that is about somebody else, unless the caller {@link #mayForOthers}. */
+  /** Refuses a call about another user, unless the caller {@link #mayForOthers}. */
   void checkOwner(AdminCall call, String username, String what) {
     if (!isAboutTheCaller(call, username) && !mayForOthers(call.call())) {
       throw new AdminException(

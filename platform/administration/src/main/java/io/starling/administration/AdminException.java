@@ -4,7 +4,7 @@ import io.starling.router.port.CallOutcome;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** An administrative call cannot be carried out; nothing was changed. */
+/** An administrative call was refused, and nothing was changed. */
 public final class AdminException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -13,10 +13,10 @@ public final class AdminException extends RuntimeException {
   private final transient @Nullable Remedy remedy;
 
   /**
-   * Makes one.
+   * Creates a refusal without a remedy.
    *
    * @param code the last component of the error's URI
-   * @param text for people, without secrets
+   * @param text a human-readable message, without secrets
    */
   public AdminException(String code, String text) {
     this(code, text, null);
@@ -43,7 +43,7 @@ public final class AdminException extends RuntimeException {
     return new AdminException(INVALID_ARGUMENT, text, Remedy.force(reason));
   }
 
-  /** Returns the refusal of an argument. */
+  /** Returns an {@code invalid_argument} error. */
   public static AdminException invalid(String text) {
     return new AdminException(INVALID_ARGUMENT, text);
   }
@@ -53,26 +53,26 @@ public final class AdminException extends RuntimeException {
     return new AdminException("unavailable", text);
   }
 
-  /** Returns what the router has refused. */
+  /** Converts a failed call to the router. */
   static AdminException of(CallOutcome.Failure failure) {
     String error = failure.error().text();
     Object text = failure.args().isEmpty() ? error : failure.args().getFirst();
     return new AdminException(error.substring(error.lastIndexOf('.') + 1), String.valueOf(text));
   }
 
-  /** Answered with the error of WAMP. */
+  /** Maps to the standard WAMP error. */
   static final String INVALID_ARGUMENT = "invalid_argument";
 
-  /** Answered with the error of WAMP. */
+  /** Maps to the standard WAMP error. */
   public static final String NOT_AUTHORIZED = "not_authorized";
 
-  /** The answer is longer than the caller takes; answered with the error of WAMP. */
+  /** The response exceeds the caller's size limit. Maps to the standard WAMP error. */
   static final String TOO_LONG = "payload_size_exceeded";
 
-  /** The change could not be kept, so nothing has changed. */
+  /** The change could not be stored, so nothing has changed. */
   static final String STORAGE_FAILED = "storage_failed";
 
-  /** The audit log cannot be written, and has to be. */
+  /** The audit log is required, but cannot be written. */
   static final String AUDIT_FAILED = "audit_failed";
 
   String code() {
@@ -95,13 +95,13 @@ public final class AdminException extends RuntimeException {
     return String.valueOf(getMessage());
   }
 
-  /** Returns the same error in other words. */
+  /** Returns a copy with a transformed message and remedy. */
   public AdminException reworded(UnaryOperator<String> wording) {
     return new AdminException(
         code, wording.apply(text()), remedy == null ? null : remedy.reworded(wording));
   }
 
-  /** Returns the same error, with a message that starts with the item that it is about. */
+  /** Returns a copy whose message starts with the affected item. */
   public AdminException about(String item) {
     return reworded(text -> item + ": " + text);
   }

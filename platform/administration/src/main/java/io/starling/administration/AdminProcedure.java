@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The declaration of an administrative procedure, from which follow its names, the check of its
- * arguments, its path over HTTP, its OpenAPI description and its row in the manual.
+ * The declaration of an administrative procedure. Its URIs, argument checks, HTTP routes, OpenAPI
+ * description and row in the manual are derived from it.
  *
  * <pre>{@code
  * ofRealm("user.update", this::update, text("name"), object("changes"))
@@ -20,28 +20,27 @@ import org.jspecify.annotations.Nullable;
  *     .at("PUT /realms/{realm}/users/{name}")
  * }</pre>
  *
- * <p>Threads: declared by one, then only read.
+ * <p>Threads: built by one, then only read.
  */
 public final class AdminProcedure {
 
-  /** Who may call a procedure, apart from the right to. */
+  /** The sessions that can call a procedure, if they also have the grant. */
   public enum Scope {
     /** A session of the master realm. */
     MASTER,
     /** Any session, about itself. */
     SELF,
     /**
-     * Any session that has logged in, about what is its own; the work judges who may do it for
-     * others.
+     * Any logged-in user, for their own objects. The procedure decides who may act for other users.
      */
     OWN,
     /**
-     * A session of the realm that it is about; one of the master realm names that realm in front of
-     * the arguments.
+     * A session of the target realm, or a master realm session that passes the realm as the first
+     * argument.
      */
     REALM;
 
-    /** Tells whether the name of a realm may stand in front of the arguments. */
+    /** Returns whether a realm name may precede the arguments. */
     public boolean namesRealm() {
       return this == OWN || this == REALM;
     }
@@ -55,14 +54,14 @@ public final class AdminProcedure {
     }
   }
 
-  /** The work. */
+  /** The procedure's implementation. */
   @FunctionalInterface
   public interface Work {
 
     /**
-     * Does it.
+     * Handles a call.
      *
-     * @return the result: null for none, a list for one positional value that is a list
+     * @return the result; null for none. A list is sent as one positional value.
      */
     @Nullable Object run(AdminCall call);
   }
@@ -103,11 +102,11 @@ public final class AdminProcedure {
   }
 
   /**
-   * Declares a procedure about the realm of the session, or about one that the master realm names.
+   * Declares a procedure that acts on the session's realm, or on one that the master realm names.
    *
    * @param name its name without a prefix
-   * @param work carries it out on a thread that may wait
-   * @param arguments by their places, without the name of a realm
+   * @param work runs on a thread that may block
+   * @param arguments the positional arguments, without the realm name
    */
   public static AdminProcedure ofRealm(String name, Work work, Argument... arguments) {
     return new AdminProcedure(name, Scope.REALM, work, arguments);
@@ -118,7 +117,7 @@ public final class AdminProcedure {
     return new AdminProcedure(name, Scope.MASTER, work, arguments);
   }
 
-  /** Declares a procedure for all users, about what is their own. */
+  /** Declares a procedure with which any user manages their own objects. */
   static AdminProcedure ofUser(String name, Work work, Argument... arguments) {
     return new AdminProcedure(name, Scope.OWN, work, arguments);
   }
@@ -208,7 +207,7 @@ public final class AdminProcedure {
     return needsNamedRealm;
   }
 
-  /** Adds the keyword arguments of a list that is read in parts, from one name to the next. */
+  /** Adds the keywords for paging through a list by name. */
   public AdminProcedure inPages() {
     return inPages(Argument.text("after"));
   }
@@ -228,7 +227,7 @@ public final class AdminProcedure {
     return keywords.stream().map(Argument::name).toList().containsAll(List.of("limit", "after"));
   }
 
-  /** Adds the same, where parts begin behind something else. */
+  /** Adds the paging keywords, with a cursor of another type. */
   AdminProcedure inPages(Argument after) {
     return keywords(
         Argument.number("limit"), after, Argument.text("search"), Argument.text("sort"));
@@ -266,7 +265,7 @@ public final class AdminProcedure {
     return at(path, key, "");
   }
 
-  /** Returns the same, where a POST makes something below another path. */
+  /** Adds a POST that creates an object under another collection's path. */
   public AdminProcedure at(String path, String key, String collection) {
     paths.add(HttpPath.of(path, key, collection));
     return this;
@@ -379,12 +378,11 @@ public final class AdminProcedure {
     return name;
   }
 
-  /** Returns whose business it is. */
   public Scope scope() {
     return scope;
   }
 
-  /** Returns the arguments by their places, without the name of a realm. */
+  /** Returns the positional arguments, without the realm name. */
   public List<Argument> arguments() {
     return arguments;
   }
@@ -398,7 +396,7 @@ public final class AdminProcedure {
     return keywords.stream().anyMatch(keyword -> keyword.name().equals("force"));
   }
 
-  /** Returns where it is called over HTTP. */
+  /** Returns its HTTP routes. */
   public List<HttpPath> paths() {
     return paths.stream().map(path -> path.withQueryOf(this)).toList();
   }
@@ -413,9 +411,7 @@ public final class AdminProcedure {
         : call -> Pages.ofFew(call, (List<?>) Objects.requireNonNull(work.run(call)), pageKeys);
   }
 
-  /**
-   * Returns the topic on which its change is told, without a prefix; null when it changes nothing.
-   */
+  /** Returns the topic of its event, without a prefix; null if it is not audited. */
   @Nullable String topic() {
     return topic;
   }
@@ -429,7 +425,7 @@ public final class AdminProcedure {
     return isReplicated;
   }
 
-  /** Returns whether it makes something, rather than takes it away. */
+  /** Returns whether it adds or creates an object. */
   boolean isAdding() {
     return name.endsWith(".add") || name.endsWith(".create");
   }
@@ -442,15 +438,15 @@ public final class AdminProcedure {
     return arguments.stream().filter(argument -> !argument.isOptional()).count();
   }
 
-  /** Returns what the number of arguments has to be, for people. */
+  /** Returns the allowed number of arguments, for error messages. */
   String numberOfArguments() {
     int most = arguments.size();
     return least() == most ? "" + most : least() + " to " + most;
   }
 
   /**
-   * Refuses keywords that it does not have: who writes {@code purge} for {@code prune} would
-   * believe that something is gone.
+   * Refuses unknown keywords. Otherwise a caller who types {@code purge} for {@code prune} would
+   * believe that something was deleted.
    */
   void checkKeywords(Iterable<String> given) {
     List<String> known = keywords.stream().map(Argument::name).sorted().toList();

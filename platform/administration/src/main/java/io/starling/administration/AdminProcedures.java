@@ -51,15 +51,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The procedures of administration, under {@code starling.} and, as aliases, under the prefixes
- * that Bondy has: {@code bondy.}, {@code com.bondy.} and {@code com.leapsight.bondy.}. An alias
- * does the same and answers errors as Bondy does.
+ * The administrative procedures, under {@code starling.} and, as aliases, under Bondy's prefixes:
+ * {@code bondy.}, {@code com.bondy.} and {@code com.leapsight.bondy.}. An alias behaves the same,
+ * but returns errors in Bondy's format.
  *
- * <p>A session may administer its own realm, and one of the master realm all. It needs a grant that
- * names the procedure or its namespace: one for all URIs does not make administrators. A realm
- * without security is administered from the master realm only, because everybody is anybody there.
+ * <p>A session may administer its own realm, and a master realm session any realm. It needs a grant
+ * that names the procedure or its namespace; a grant for all URIs is not enough. A realm without
+ * security is administered only from the master realm, because its clients can claim any identity.
  *
- * <p>Threads: safe for all. The work is done on the executor, which has to bear that it waits.
+ * <p>Threads: safe for all. Procedures run on the executor, which must allow blocking.
  */
 public final class AdminProcedures implements Services {
 
@@ -92,7 +92,7 @@ public final class AdminProcedures implements Services {
       };
   private final LossGuard guard;
 
-  /** Reads and checks long documents; a realm that has many waits for itself. */
+  /** Parses and checks large documents. A realm that sends many delays only itself. */
   private final FairPool documents =
       new FairPool("administration", DOCUMENTS_AT_ONCE, DOCUMENTS_WAITING);
 
@@ -114,11 +114,10 @@ public final class AdminProcedures implements Services {
   private @Nullable TraceProcedures traces;
 
   /**
-   * Makes procedures.
+   * Creates the basic procedures.
    *
-   * @param context what they work with
    * @param masterRealm the realm whose sessions may administer all realms
-   * @param executor runs what may wait
+   * @param executor runs tasks that may block
    */
   public AdminProcedures(AdminContext context, Uri masterRealm, Executor executor) {
     this.context = context;
@@ -167,7 +166,7 @@ public final class AdminProcedures implements Services {
     skips = skipped;
   }
 
-  /** Tells {@code doctor} whether a procedure of a realm has a callee. */
+  /** Sets how {@code doctor} checks whether a procedure has a callee. */
   public void findCalleesWith(BiPredicate<Uri, Uri> hasCallee) {
     isRegistered = hasCallee;
   }
@@ -223,11 +222,11 @@ public final class AdminProcedures implements Services {
   }
 
   /**
-   * Adds the procedures that tell what becomes of messages.
+   * Adds the procedures that trace and explain message delivery.
    *
    * @param node the name of this node
-   * @param quotas of this node, for realms that have none of their own
-   * @param budget is charged with the messages that traces keep
+   * @param quotas the node's defaults, for realms without their own
+   * @param budget is charged for the messages that traces keep
    */
   public AdminProcedures with(
       MetaApi meta, String node, TraceSettings settings, Quotas quotas, MemoryBudget budget) {
@@ -279,9 +278,9 @@ public final class AdminProcedures implements Services {
   }
 
   /**
-   * Answers each change only when other nodes have it.
+   * Delays the response to each change until it is replicated.
    *
-   * @param holders waits until enough nodes have what this one has; false when they do not
+   * @param holders waits until enough nodes have this node's changes; returns false if they do not
    */
   public void awaitHolders(BooleanSupplier holders) {
     awaitHolders = holders;
@@ -295,12 +294,11 @@ public final class AdminProcedures implements Services {
     hasJoined = joined;
   }
 
-  /** Has answers about all nodes name the members of the cluster to which there is no link. */
+  /** Sets the source of unlinked members, which cluster-wide results list as unreachable. */
   public void nameAbsentNodes(Supplier<List<String>> absent) {
     absentNodes = absent;
   }
 
-  /** Adds procedures. */
   public AdminProcedures with(List<AdminProcedure> added) {
     for (AdminProcedure procedure : added) {
       Named alias = new Named(procedure, true);
@@ -328,12 +326,11 @@ public final class AdminProcedures implements Services {
     }
   }
 
-  /** Returns all procedures. */
   public List<AdminProcedure> all() {
     return declared;
   }
 
-  /** Returns all names, aliases too. */
+  /** Returns all procedure URIs, including aliases. */
   public Set<String> uris() {
     return procedures.keySet().stream().map(Uri::text).collect(Collectors.toUnmodifiableSet());
   }
@@ -350,7 +347,7 @@ public final class AdminProcedures implements Services {
     return named == null || named.procedure.refusesUnreadInput();
   }
 
-  /** Returns the topics on which changes are told, without a prefix. */
+  /** Returns the topics of change events, without a prefix. */
   public Set<String> topics() {
     return procedures.values().stream()
         .map(named -> named.procedure.topic())
@@ -501,7 +498,7 @@ public final class AdminProcedures implements Services {
     return call.value();
   }
 
-  /** Returns what an answer tells beside the result. */
+  /** Returns the response's keywords. For a change, it first waits for the disk and other nodes. */
   private Map<String, @Nullable Object> remarks(
       AdminProcedure procedure, AdminCall call, boolean wantsNext) {
     Map<String, @Nullable Object> remarks = new LinkedHashMap<>();
@@ -533,7 +530,7 @@ public final class AdminProcedures implements Services {
         Objects.requireNonNull(procedures.get(call.call().procedure())).procedure, call.call());
   }
 
-  /** Finds the realm that a call is about, and whether the caller may administer it. */
+  /** Resolves a call's target realm, and checks that the caller may administer it. */
   private AdminCall admitted(AdminProcedure procedure, ServiceCall call) {
     boolean isMaster = call.realm().equals(masterRealm);
     List<@Nullable Object> args = call.args();

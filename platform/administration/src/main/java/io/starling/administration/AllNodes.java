@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks about all nodes. The router names those that it has asked in vain as {@code unreachable};
- * this adds those that it could not ask, or a part of a cluster would pass for the whole.
+ * A meta API for cluster-wide queries. The router lists nodes that did not answer as {@code
+ * unreachable}. This adds the unlinked ones, so that a partial result does not look complete.
  *
  * @param absent the names of the members to which there is no link
  */

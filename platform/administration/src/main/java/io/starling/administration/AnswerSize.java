@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds answers that are longer than their callers take. */
+/** Detects responses that exceed the caller's size limit. */
 final class AnswerSize {
 
   private final ServiceCall call;
@@ -15,7 +15,7 @@ final class AnswerSize {
     this.call = call;
   }
 
-  /** Returns why an answer cannot be given, or null when it is not too long in every format. */
+  /** Returns an error message if a response is too large in every format, otherwise null. */
   static @Nullable String excess(@Nullable Object answer, ServiceCall call) {
     return least(answer) <= call.answerSizeMax() ? null : excess(call);
   }
@@ -27,9 +27,9 @@ final class AnswerSize {
   }
 
   /**
-   * Counts an item of the answer, so that never much more is collected than the caller takes.
+   * Adds an item's size to the total, so that collecting stops soon after the caller's limit.
    *
-   * @throws AdminException when it is too long
+   * @throws AdminException if the total exceeds the limit
    */
   <T> T counted(T item) {
     collected += least(item);
@@ -39,7 +39,7 @@ final class AnswerSize {
     return item;
   }
 
-  /** Returns the least that a value can take in any format. */
+  /** Returns a lower bound on a value's size in any format. */
   private static long least(@Nullable Object value) {
     return switch (value) {
       case String text -> 1L + text.length();

@@ -4,16 +4,16 @@ import io.starling.router.port.ArgumentLimit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An argument of a procedure, by its place or by its name.
+ * A positional or keyword argument of a procedure.
  *
- * @param name also in the query and the body of HTTP requests
+ * @param name also used in HTTP queries and bodies
  * @param isOptional whether it may be missing; keyword arguments always may
  * @param isSecret whether the audit log must omit it
  */
 public record Argument(
     String name, Kind kind, boolean isOptional, ArgumentLimit limit, boolean isSecret) {
 
-  /** What an argument is. */
+  /** The type of an argument. */
   public enum Kind {
     /** A string. */
     TEXT,
@@ -29,9 +29,11 @@ public record Argument(
     FLAG,
     /** A list. */
     ARRAY,
-    /** An object: over HTTP the body. */
+    /** An object. Over HTTP, it is the body. */
     OBJECT,
-    /** An object or its text, whose faults are told with their lines: over HTTP the body. */
+    /**
+     * An object, or its source text so that errors have line numbers. Over HTTP, it is the body.
+     */
     DOCUMENT
   }
 
@@ -45,12 +47,10 @@ public record Argument(
         kind == Kind.DOCUMENT || kind == Kind.OBJECT);
   }
 
-  /** Returns an argument that is a string. */
   public static Argument text(String name) {
     return new Argument(name, Kind.TEXT);
   }
 
-  /** Returns an argument that is an integer. */
   public static Argument number(String name) {
     return new Argument(name, Kind.NUMBER);
   }
@@ -70,27 +70,23 @@ public record Argument(
     return new Argument(name, Kind.UNIX_MILLIS);
   }
 
-  /** Returns an argument that is true or false. */
   public static Argument flag(String name) {
     return new Argument(name, Kind.FLAG);
   }
 
-  /** Returns an argument that is a list. */
   public static Argument array(String name) {
     return new Argument(name, Kind.ARRAY);
   }
 
-  /** Returns an argument that is an object. */
   public static Argument object(String name) {
     return new Argument(name, Kind.OBJECT);
   }
 
-  /** Returns an argument that is an object or its text. */
   public static Argument document(String name) {
     return new Argument(name, Kind.DOCUMENT);
   }
 
-  /** Returns the same, which may be missing. */
+  /** Returns an optional copy of this argument. */
   public Argument optional() {
     return new Argument(name, kind, true, limit, isSecret);
   }

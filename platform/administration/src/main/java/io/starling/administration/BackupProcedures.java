@@ -62,7 +62,6 @@ final class BackupProcedures {
     this.backups = backups;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("backup.create", this::create, object("backup").optional())
@@ -155,7 +154,7 @@ final class BackupProcedures {
     }
   }
 
-  /** Reads it as a whole: what is told is sure. */
+  /** Reads the whole backup, so that the status is verified. */
   private Object status(AdminCall call) {
     Backup backup = read(call.has(0) ? dictOrName(call) : Map.of());
     Map<String, Object> view = new LinkedHashMap<>();
@@ -170,7 +169,7 @@ final class BackupProcedures {
     return view;
   }
 
-  /** Makes realms what they were, with all that belongs to them, in one step. */
+  /** Restores realms with all their objects in one change. */
   private Object restore(AdminCall call) {
     if (call.flagKeyword("dry_run")) {
       call.markAsPreview();
@@ -292,10 +291,7 @@ final class BackupProcedures {
         : asked(call, more);
   }
 
-  /**
-   * Returns a document whose keys are all known: one that is not could have meant less than
-   * everything.
-   */
+  /** Returns the request, and refuses unknown keys: one may have been meant to narrow the scope. */
   private static Map<String, @Nullable Object> asked(AdminCall call, String... more) {
     Set<String> known = new TreeSet<>(KEYS);
     known.addAll(List.of(more));
@@ -317,7 +313,7 @@ final class BackupProcedures {
     };
   }
 
-  /** Returns the realms that are named; none for all. */
+  /** Returns the requested realms; empty for all. */
   private static List<String> realms(Map<String, @Nullable Object> asked) {
     return AdminCall.texts("realms", asked.get("realms"));
   }

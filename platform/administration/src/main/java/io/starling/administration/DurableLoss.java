@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topic the topic or pattern; null if there are several
  * @param node the node that counted them; null if unknown
- * @param loser what has lost them, such as {@code consumer billing}
- * @param cause a label for programs
+ * @param loser the component that lost them, such as {@code consumer billing}
+ * @param cause a machine-readable label
  * @param text the cause in words
- * @param remedy what prevents further losses
- * @param unixMillis the time of the loser's latest loss
+ * @param remedy how to prevent further losses
+ * @param unixMillis the time of that component's latest loss
  */
 public record DurableLoss(
     Uri realm,

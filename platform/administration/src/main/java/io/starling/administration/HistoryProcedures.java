@@ -25,8 +25,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedures {@code starling.history.*}: which events a realm keeps, one topic or pattern at a
- * time, and what it has kept.
+ * The procedures {@code starling.history.*}, which configure a realm's event histories and show
+ * their contents. Each history covers one topic or pattern.
  */
 final class HistoryProcedures {
 
@@ -68,7 +68,6 @@ final class HistoryProcedures {
     this.meta = meta;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     String histories = "/realms/{realm}/histories";
     String history = histories + "/{uri}";
@@ -94,7 +93,7 @@ final class HistoryProcedures {
             .at("DELETE " + history + "/events"));
   }
 
-  /** Adds a history, or changes what the document says of one that is there. */
+  /** Adds a history, or updates an existing one from the document. */
   private Object set(AdminCall call) {
     // A call of its own, so that the document's warnings are not reported twice.
     AdminCall trial = new AdminCall(call.call(), call.realm(), List.of(call.dict(0)));
@@ -216,7 +215,7 @@ final class HistoryProcedures {
     return view(named(call, call.realm()), contents(call));
   }
 
-  /** Returns what is set of a history, and what all nodes together have stored. */
+  /** Returns a history's settings, and its stored totals across all nodes. */
   private static Map<String, @Nullable Object> view(
       HistorySettings history, Map<String, Map<?, ?>> contents) {
     Map<String, @Nullable Object> view = new LinkedHashMap<>(ObjectForms.history(history));
@@ -230,7 +229,7 @@ final class HistoryProcedures {
     return view;
   }
 
-  /** Returns what the histories of a realm have stored, by their names. */
+  /** Returns the stored totals of a realm's histories, by name. */
   private Map<String, Map<?, ?>> contents(AdminCall call) {
     return byName(ask(call, CONTENTS, "is not counted"));
   }
@@ -247,7 +246,7 @@ final class HistoryProcedures {
     return contents;
   }
 
-  /** Has all nodes forget the events of a history, and returns how many there were. */
+  /** Deletes a history's events on all nodes, and returns their number. */
   private Object clear(AdminCall call) {
     HistorySettings history = named(call, call.realm());
     List<Effect> effects = dependents(call).ofClearing(history);
@@ -262,10 +261,10 @@ final class HistoryProcedures {
   }
 
   /**
-   * Asks the router, on all nodes.
+   * Calls a router procedure that covers all nodes.
    *
-   * @param consequence what becomes of the events of a node that does not answer
-   * @return null when nobody has used the realm yet
+   * @param consequence ends the warning about a node that does not answer
+   * @return null if the realm has not been used yet
    */
   private @Nullable Object ask(AdminCall call, Uri procedure, String consequence, Object... args) {
     CallOutcome outcome = meta.call(call.realm().uri(), procedure, List.of(args), Map.of());

@@ -5,13 +5,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a procedure is called over HTTP.
+ * An HTTP route of a procedure.
  *
- * @param method the method of the request
- * @param template the path; {@code {name}} stands for any one segment
- * @param query the names that the query may have
- * @param key names what a POST has created, in its own path; null if it creates nothing
- * @param collection the path below which a POST makes something; empty for that of the request
+ * @param template the path; {@code {name}} matches any one segment
+ * @param query the allowed query parameters
+ * @param key the result key that names a created object in its path; null if nothing is created
+ * @param collection the parent path of a created object; empty for the request's path
  */
 public record HttpPath(
     String method, String template, List<String> query, @Nullable String key, String collection) {
@@ -43,12 +42,12 @@ public record HttpPath(
     return method.equals("POST") || method.equals("PUT");
   }
 
-  /** Tells whether a request makes something that has a path of its own. */
+  /** Returns whether a request creates an object with its own path. */
   public boolean isMaking() {
     return key != null && method.equals("POST");
   }
 
-  /** Returns it as the manual has it. */
+  /** Formats the route for the manual. */
   @Override
   public String toString() {
     return method + " " + template + (query.isEmpty() ? "" : "?" + String.join("&", query));

@@ -30,7 +30,6 @@ final class KeyProcedures {
     this.keys = keys;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
         ofRealm("key.list", this::list)

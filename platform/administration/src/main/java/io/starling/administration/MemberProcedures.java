@@ -22,10 +22,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedures that are the same for users and groups: both have a name in their realm, are
- * members of groups, and are granted something.
+ * The procedures that users and groups share. Both have a name in their realm, group memberships
+ * and grants.
  *
- * @param <T> what it is
+ * @param <T> {@code User} or {@code Group}
  */
 abstract class MemberProcedures<T> {
 
@@ -37,10 +37,10 @@ abstract class MemberProcedures<T> {
   private final String shape;
 
   /**
-   * Makes them.
+   * Creates the procedures for one kind.
    *
    * @param kind {@code user} or {@code group}
-   * @param key by which they are named
+   * @param key the document key that holds the name
    */
   MemberProcedures(AdminContext context, String kind, String key, String shape) {
     this.context = context;
@@ -74,13 +74,12 @@ abstract class MemberProcedures<T> {
   /** Throws if the caller may not make a change. Null stands for one that does not exist. */
   void authorize(AdminCall call, @Nullable T before, @Nullable T after) {}
 
-  /** Returns which of them a list has: with the keyword {@code group} those that name it. */
+  /** Returns the list's filter: with the keyword {@code group}, only its direct members. */
   final Predicate<T> listed(AdminCall call) {
     String group = call.textKeyword("group");
     return member -> group == null || groupsOf(member).contains(group);
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     String type = shape.substring(0, shape.indexOf(' '));
     String changed = kind + ".updated";
@@ -157,7 +156,7 @@ abstract class MemberProcedures<T> {
     return member;
   }
 
-  /** Adds what a document tells of. */
+  /** Adds the user or group that a document describes. */
   Object add(AdminCall call, Map<String, @Nullable Object> document) {
     Realm realm = call.realm();
     T member = read(context.documents(call, realm), document);
@@ -175,20 +174,20 @@ abstract class MemberProcedures<T> {
     return view(member);
   }
 
-  /** Changes what the first argument names by what a document says. */
+  /** Updates the member in the first argument from a document. */
   final Object update(AdminCall call, Map<String, @Nullable Object> document) {
     PasswordMaker passwords = new MadePasswords(context.maker());
     BiFunction<Realm, T, T> change =
         (in, member) -> changed(context.documents(call, in, passwords), member, document);
-    // Passwords take long to make, and nobody else can change anything meanwhile.
+    // Hash passwords first: it is slow, and would block all other changes later.
     var _ = change.apply(call.realm(), named(call));
     return change(call, change);
   }
 
   /**
-   * Changes what the first argument names.
+   * Changes the member in the first argument.
    *
-   * @param change makes another one of it, in the realm as it is then
+   * @param change computes the new member, given the realm's state inside the change
    */
   final Object change(AdminCall call, BiFunction<Realm, T, T> change) {
     return view(
@@ -226,7 +225,7 @@ abstract class MemberProcedures<T> {
     return null;
   }
 
-  /** Without groups that the member need not be in, but that have to be there. */
+  /** Removes the named groups. The member need not be in them, but they must exist. */
   private static Set<String> left(Set<String> groups, AdminCall call) {
     for (String name : call.texts(1)) {
       if (!groups.contains(name) && call.realm().effectiveGroup(name) == null) {

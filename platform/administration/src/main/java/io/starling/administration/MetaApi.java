@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The meta API of any realm: the port of administration to the router.
+ * The meta API of any realm: this module's port to the router.
  *
- * <p>Threads: called from threads that may wait.
+ * <p>Threads: called from threads that may block.
  */
 @FunctionalInterface
 public interface MetaApi {

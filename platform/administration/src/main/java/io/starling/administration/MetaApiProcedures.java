@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The procedures {@code starling.session.*}, {@code starling.registration.*} and {@code
- * starling.subscription.*}: the meta API of a realm (WAMP, "Session Meta API" and the like) for its
- * administrators and those of the master realm, with whole objects where the meta API lists ids.
+ * starling.subscription.*}. They offer a realm's WAMP meta API to its administrators and to the
+ * master realm's, and return whole objects where the meta API lists ids.
  */
 final class MetaApiProcedures {
 
@@ -77,7 +77,6 @@ final class MetaApiProcedures {
     this.masterRealm = masterRealm;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     String sessions = "/realms/{realm}/sessions";
     Argument[] farewell = {text("reason"), text("message")};
@@ -151,7 +150,7 @@ final class MetaApiProcedures {
             .alsoInBondy("subscription.list_subscribers"));
   }
 
-  /** Returns who had the most traffic lately: in the realm, or for the master realm in all. */
+  /** Returns the top recent traffic of the realm, or of all realms for the master realm. */
   private Object top(AdminCall call) {
     Uri realm = call.realm().uri();
     CallOutcome outcome =
@@ -180,12 +179,12 @@ final class MetaApiProcedures {
         .toList();
   }
 
-  /** Declares one that asks the meta API about an id. */
+  /** Declares a procedure that passes an id to the meta API. */
   private AdminProcedure ofOne(String name, String asked) {
     return ofRealm(name, call -> ask(call, asked, id(call)), number("id"));
   }
 
-  /** Declares one that acts on a session. Its user is the object in the audit log. */
+  /** Declares a procedure that acts on a session. The audit log names the session's user. */
   private AdminProcedure ofOneSession(String name, String asked) {
     return ofRealm(
         name,
@@ -199,7 +198,7 @@ final class MetaApiProcedures {
         number("id"));
   }
 
-  /** Declares one that lists the sessions of a registration or subscription. */
+  /** Declares a procedure that lists the sessions of a registration or subscription. */
   private AdminProcedure ofMembers(String name, String asked) {
     return ofRealm(name, call -> members(call, Uri.of(asked)), number("id"))
         .keywords(number("limit"), number("after"));
@@ -244,7 +243,7 @@ final class MetaApiProcedures {
     };
   }
 
-  /** Returns what the meta API lists, without the keywords that it does not know. */
+  /** Lists ids through the meta API, passing only the keywords that it supports. */
   private @Nullable Object ids(
       AdminCall call, String namespace, @Nullable Object after, long limit) {
     Map<String, Object> part = part(after, limit);
@@ -272,7 +271,7 @@ final class MetaApiProcedures {
     return result instanceof Map ? Untyped.dict(result) : null;
   }
 
-  /** Returns the caller's session, with the groups and notes of the user, as Bondy tells them. */
+  /** Returns the caller's session with the user's groups and metadata, in Bondy's format. */
   private Object self(AdminCall call) {
     Map<String, @Nullable Object> self =
         Untyped.dict(ask(call, SESSION + "get", call.call().session()));
@@ -329,7 +328,7 @@ final class MetaApiProcedures {
         : Stream.empty();
   }
 
-  /** Its id is null until this node has heard of it. */
+  /** The id is null until this node knows the subscription. */
   private Map<String, @Nullable Object> subscription(AdminCall call, Map<?, ?> route) {
     String uri = String.valueOf(route.get("uri"));
     String match = String.valueOf(route.get("match"));

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedures {@code starling.oauth2.client.*} and {@code starling.oauth2.resource_owner.*}:
- * users who are what they are by a group, which is made with the first of them.
+ * The procedures {@code starling.oauth2.client.*} and {@code starling.oauth2.resource_owner.*}.
+ * Both kinds are ordinary users in a special group, which is created with its first member.
  */
 final class OAuthProcedures {
 
@@ -28,14 +28,14 @@ final class OAuthProcedures {
   private final UserProcedures users;
 
   /**
-   * A kind of users.
+   * A kind of OAuth 2 user.
    *
    * @param name in procedures and topics
-   * @param path in paths over HTTP
-   * @param group what they are in
-   * @param nameKey what their name is called in documents
-   * @param secretKey what their password is called in documents
-   * @param error the code of the error that there is none of a name
+   * @param path in HTTP paths
+   * @param group the group that marks these users
+   * @param nameKey the document key for the user name
+   * @param secretKey the document key for the password
+   * @param error the error code for an unknown name
    */
   private record Kind(
       String name, String path, String group, String nameKey, String secretKey, String error) {}
@@ -57,7 +57,6 @@ final class OAuthProcedures {
     this.users = users;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     return Stream.of(CLIENT, RESOURCE_OWNER).flatMap(kind -> all(kind).stream()).toList();
   }
@@ -136,7 +135,7 @@ final class OAuthProcedures {
     }
   }
 
-  /** Somebody else may have made it meanwhile, and put something in. */
+  /** Checks again, because a concurrent call may have created and filled the group. */
   private static void makeGroup(SecurityDirectory draft, Uri realm, String name) {
     Realm in = draft.realm(realm);
     if (in != null && in.effectiveGroup(name) == null) {
@@ -161,7 +160,7 @@ final class OAuthProcedures {
     return users.update(call, document);
   }
 
-  /** Returns a document with the names that documents of users have. */
+  /** Renames the kind's keys to {@code username} and {@code password}. */
   private static Map<String, @Nullable Object> asUser(
       Kind kind, Map<String, @Nullable Object> said) {
     Map<String, @Nullable Object> document = new LinkedHashMap<>(said);

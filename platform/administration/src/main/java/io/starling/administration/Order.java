@@ -8,27 +8,27 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order in which a call wants a list: the keyword argument {@code sort}. It names a key, such
- * as {@code authid} or {@code transport.peer}; with a minus in front, the greatest value comes
- * first. Objects with the same value come in the order of all that they have.
+ * A list's sort order, from the keyword {@code sort}. It names a key such as {@code authid} or
+ * {@code transport.peer}; a leading minus sorts in descending order. Ties are broken by the
+ * objects' whole content.
  *
- * @param key whose values are compared
- * @param isFalling whether the greatest comes first
+ * @param key the key whose values are compared
+ * @param isFalling true for descending order
  */
 record Order(String key, boolean isFalling) implements Comparator<Map<?, ?>> {
 
-  /** The keys of what stands for an object as {@code after}. */
+  /** The keys of a cursor for {@code after}. */
   private static final String VALUE = "=value";
 
   private static final String TEXT = "=text";
 
-  /** So many characters order objects with the same value; of longer ones the rest is hashed. */
+  /** The maximum length of the tie-breaking text. A longer one becomes a prefix and a hash. */
   private static final int TEXT_MAX = 400;
 
   /** Only so many characters of a value are compared, so that a cursor fits in a URL. */
   private static final int VALUE_MAX = 200;
 
-  /** Returns what a call asks for; null when that is the usual order. */
+  /** Returns the call's sort order; null for the default order. */
   static @Nullable Order of(AdminCall call) {
     String sort = call.textKeyword("sort");
     return sort == null || sort.isEmpty() ? null : of(sort);
@@ -39,7 +39,7 @@ record Order(String key, boolean isFalling) implements Comparator<Map<?, ?>> {
     return new Order(isFalling ? sort.substring(1) : sort, isFalling);
   }
 
-  /** Returns what stands for an object as {@code after}, and is short. */
+  /** Returns a short cursor that represents an object in {@code after}. */
   Map<String, @Nullable Object> placeOf(Map<?, ?> object) {
     Map<String, @Nullable Object> place = new TreeMap<>();
     place.put(VALUE, value(object));
@@ -89,7 +89,7 @@ record Order(String key, boolean isFalling) implements Comparator<Map<?, ?>> {
     return value;
   }
 
-  /** What is missing comes first, then numbers, then texts. */
+  /** Missing values sort first, then numbers, then strings. */
   private static int compareValues(@Nullable Object one, @Nullable Object other) {
     if (one instanceof Number number && other instanceof Number another) {
       return Double.compare(number.doubleValue(), another.doubleValue());

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a list that a call asks for with the keyword arguments {@code limit} and {@code
- * after}: names in alphabetical order, those behind {@code after}, at most {@code limit}. Whoever
- * asks again after the last name that came sees every name that is there all the time exactly once.
- * Without either all come, in the same order. What has no name is told as {@code after} as it came,
- * and so are the objects of a list in another {@link Order}. A {@link Search} leaves out the
- * others. Each method also finds out whether another page follows.
+ * Pagination with the keywords {@code limit} and {@code after}. A page has at most {@code limit}
+ * names that follow {@code after} alphabetically. A caller who always continues after the last name
+ * sees each name that exists throughout exactly once. Without these keywords, the whole list is
+ * returned in the same order. For objects without a name, or in another {@link Order}, {@code
+ * after} can be the last object itself. A {@link Search} filters the list. Each method also detects
+ * whether another page follows.
  */
 public final class Pages {
 
@@ -44,29 +44,29 @@ public final class Pages {
 
   private static final String AFTER = "after";
 
-  /** So many ids are asked for at once. */
+  /** The maximum number of ids per request. */
   private static final int IDS = 10_000;
 
-  /** So many objects are asked for side by side, since each may be on another node. */
+  /** The number of concurrent object lookups, since each object may be on another node. */
   private static final int OBJECTS_AT_ONCE = 32;
 
   private record Named<T>(String name, T item) {}
 
-  /** Returns the ids that come behind one, in order. */
+  /** A paged source of sorted ids. */
   @FunctionalInterface
   interface Ids {
 
     /**
-     * Returns them.
+     * Returns the ids after a cursor.
      *
-     * @param after as a call has it; null for the first ones
+     * @param after the call's keyword; null for the first page
      */
     List<Long> behind(@Nullable Object after, long limit);
   }
 
   private Pages() {}
 
-  /** Of items that come in any order. */
+  /** Returns a page of unsorted items. */
   public static <T, V extends Map<String, ?>> List<V> of(
       AdminCall call, Stream<T> all, Function<T, String> name, Function<T, V> view) {
     Order order = Order.of(call);
@@ -77,9 +77,9 @@ public final class Pages {
   }
 
   /**
-   * Of objects without names.
+   * Returns a page of objects without names.
    *
-   * @param keys whose values tell one from another, and give the order
+   * @param keys the keys whose values identify and order the objects
    */
   static <T, V extends Map<String, ?>> List<V> ofNameless(
       AdminCall call, Stream<T> all, Function<T, V> view, String... keys) {
@@ -97,9 +97,9 @@ public final class Pages {
   }
 
   /**
-   * Of items that are kept in order.
+   * Returns a page of items that are already sorted.
    *
-   * @param behind those behind a name; with an empty one all
+   * @param behind returns the items after a name, or all for an empty name
    */
   static <T, V extends Map<String, ?>> List<V> ofOrdered(
       AdminCall call,
@@ -112,10 +112,10 @@ public final class Pages {
   }
 
   /**
-   * Of objects with ids, in the order of these.
+   * Returns a page of objects in id order.
    *
-   * @param key under which an object has its id
-   * @param find returns the object of an id, on any thread; null when it is gone or not wanted
+   * @param key the key of an object's id
+   * @param find looks up an id, on any thread; returns null if the object is gone or not wanted
    */
   static List<Map<String, ?>> ofIds(
       AdminCall call, String key, Ids ids, Function<Long, @Nullable Map<String, ?>> find) {
@@ -139,7 +139,7 @@ public final class Pages {
   }
 
   /**
-   * Of items that are fetched in batches, in the order of their ids.
+   * Returns a page of items that are fetched in batches, in id order.
    *
    * @param batchAfter returns some of the items that follow an id; none at the end
    */
@@ -156,7 +156,7 @@ public final class Pages {
     return order == null ? page(call, found, id, view) : sorted(call, order, found.map(view));
   }
 
-  /** Of the ids alone. */
+  /** Returns a page of bare ids. */
   static List<Long> ofIds(AdminCall call, Ids ids) {
     return page(
         call,
@@ -166,9 +166,9 @@ public final class Pages {
   }
 
   /**
-   * Of a few documents, which come as they are when no part is asked for.
+   * Returns a page of a short list, or the unchanged list if the call has no paging keyword.
    *
-   * @param keys the first of them that a document has is its name
+   * @param keys the first of these that a document has holds its name
    */
   static List<?> ofFew(AdminCall call, List<?> all, List<String> keys) {
     if (Stream.of("limit", AFTER, "search", "sort").noneMatch(call.call().kwargs()::containsKey)) {
@@ -248,7 +248,7 @@ public final class Pages {
     return Math.min(limit(call), Long.MAX_VALUE - 1) + 1;
   }
 
-  /** Returns the most items that a call asks for. */
+  /** Returns the call's maximum number of items. */
   static long limit(AdminCall call) {
     return call.numberKeyword("limit", Long.MAX_VALUE);
   }
@@ -283,7 +283,7 @@ public final class Pages {
     return Stream.of(keys).map(key -> ordered(object.get(key))).toList().toString();
   }
 
-  /** Returns the same text for equal values, whatever the order of their keys. */
+  /** Normalizes a value, so that equal values have the same string whatever their key order. */
   static Object ordered(@Nullable Object value) {
     return switch (value) {
       case null -> "";
@@ -297,7 +297,7 @@ public final class Pages {
     };
   }
 
-  /** Returns the first in order, without keeping or sorting the others. */
+  /** Returns the smallest items in order, without keeping or sorting the others. */
   private static <T> List<T> first(Stream<T> all, Comparator<? super T> order, long limit) {
     if (limit == Long.MAX_VALUE) {
       return all.sorted(order).toList();

@@ -26,9 +26,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The document of a realm that is there already, laid over what the realm has: a key that the
- * document does not name stays as it is, and null takes it back. Otherwise a document that adds a
- * user would let in whom the realm has shut out.
+ * A document for an existing realm, merged over the realm's current state. An omitted key keeps its
+ * value, and null resets it. Otherwise a document that only adds a user could admit clients that
+ * the realm had locked out.
  */
 final class PartialDocument {
 
@@ -46,10 +46,10 @@ final class PartialDocument {
   private final Realm present;
   private final Map<String, ? extends @Nullable Object> document;
 
-  /** What stays without being named: the objects by their key. */
+  /** For each omitted key that keeps its value, the names of the affected objects. */
   private final Map<String, Set<String>> kept = new TreeMap<>();
 
-  /** Groups that stay though all there is to be does not have them. */
+  /** Groups that are kept because they have members, although a pruning document lacks them. */
   private final Set<String> needed = new TreeSet<>();
 
   /** The histories that stay although the document's list lacks them. */
@@ -60,12 +60,12 @@ final class PartialDocument {
     this.document = document;
   }
 
-  /** Returns the settings of the realm with those that the document changes, and its lists. */
+  /** Returns the realm's settings merged with the document's settings and lists. */
   Map<String, Object> overSettings() {
     Map<String, Object> form = ObjectForms.settings(present.definition());
     Map<String, @Nullable Object> changes = said();
     if (document.get(LIMITS) instanceof Map<?, ?> some) {
-      // One by one: those that are not said stay, null takes one back.
+      // Limits merge individually: omitted ones stay, and null resets one.
       changes.put(LIMITS, changed(form.get(LIMITS), some));
     }
     if (changes.get(HISTORIES) instanceof List<?> listed) {
@@ -128,10 +128,7 @@ final class PartialDocument {
     return ObjectForms.changed(before, Untyped.dict(changes), "");
   }
 
-  /**
-   * Returns the same, with users and groups that keep what the document does not say of them
-   * either.
-   */
+  /** Like {@code overSettings}, but also merges each listed user and group over its stored form. */
   Map<String, Object> overAll() {
     ObjectForms.definition(present.definition()).keySet().stream()
         .filter(key -> !document.containsKey(key) && !HARMLESS.contains(key))
@@ -187,7 +184,7 @@ final class PartialDocument {
     kept.computeIfAbsent(key, _ -> new TreeSet<>()).add(name);
   }
 
-  /** Tells what stays though the document does not name it; null for nothing. */
+  /** Returns a warning about what stays although the document omits it; null for none. */
   @Nullable DocumentProblem kept() {
     if (!needed.isEmpty()) {
       return new DocumentProblem(
@@ -227,10 +224,10 @@ final class PartialDocument {
   }
 
   /**
-   * Returns the document as all that there is to be, but for users whom somebody has disabled: they
-   * stay so until the document says otherwise, as they keep their password, and the realm its
-   * histories and routing settings, which older exports lack. Groups of the realm stay that users
-   * or groups of the document are in.
+   * Returns the document as the realm's complete state, for pruning. Unless it says otherwise,
+   * disabled users stay disabled, just as they keep their passwords. The realm keeps its histories
+   * and routing settings, which older exports lack. Stored groups stay if the document's users or
+   * groups are members.
    */
   Map<String, @Nullable Object> alone(Pruning pruning) {
     RealmDefinition staying =
@@ -288,7 +285,7 @@ final class PartialDocument {
 
   private void addNeededGroups(Map<String, @Nullable Object> all) {
     List<@Nullable Object> groups = new ArrayList<>(items(document.get(GROUPS)));
-    Set<Object> there = new HashSet<>(items(document.get("unresolved"))); // Not those of today.
+    Set<Object> there = new HashSet<>(items(document.get("unresolved"))); // These stay missing.
     groups.forEach(group -> there.add(String.valueOf(Untyped.dict(group).get("name"))));
     Deque<Map<String, @Nullable Object>> members = new ArrayDeque<>();
     items(document.get("users")).forEach(user -> members.add(Untyped.dict(user)));
@@ -314,7 +311,7 @@ final class PartialDocument {
     return prototype != null && prototype.rules().groups().containsKey(group);
   }
 
-  /** Returns a list, or the one text that stands for it. */
+  /** Returns a list, wrapping a single value; empty for null. */
   static List<?> items(@Nullable Object value) {
     return value instanceof List<?> list ? list : value == null ? List.of() : List.of(value);
   }

@@ -8,8 +8,9 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names who has published what other nodes deliver: these nodes do not know it, but the one of the
- * publisher says to which nodes an event went. Events wait for that for one turn.
+ * Fills in the publisher of traced events that other nodes deliver. Those nodes do not know the
+ * publisher, but the publisher's node reports each event that it forwards. An event waits one
+ * polling round for that report.
  *
  * <p>Threads: belongs to one trace.
  */
@@ -20,11 +21,11 @@ final class Publishers {
   private final SequencedMap<Object, @Nullable Object> known = new LinkedHashMap<>();
   private List<Map<String, @Nullable Object>> waiting = List.of();
 
-  /** Returns the messages that can be told now: these, and those that have waited. */
+  /** Returns the messages that are ready, including those held from the last round. */
   List<Map<String, @Nullable Object>> name(List<Map<String, @Nullable Object>> messages) {
     for (Map<String, @Nullable Object> message : messages) {
       Object publication = message.get("publication");
-      // Other events from a publisher show only that somebody gets them who is traced.
+      // Other outcomes show only that a receiver is traced, not the publisher.
       if ("forwarded".equals(message.get("outcome")) && publication != null) {
         known.putLast(publication, message.get("from"));
         if (known.size() > KNOWN_MAX) {
@@ -34,7 +35,7 @@ final class Publishers {
     }
     List<Map<String, @Nullable Object>> told = new ArrayList<>();
     for (Map<String, @Nullable Object> late : waiting) {
-      // Whoever is traced has nothing to do with it, or their node would have told.
+      // An unsure event without a report has no traced publisher, so it is dropped.
       if (isNamed(late) || !Boolean.TRUE.equals(late.get("unsure"))) {
         told.add(late);
       }

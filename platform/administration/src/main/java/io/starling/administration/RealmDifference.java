@@ -35,14 +35,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What distinguishes a realm from a document of it, and how the one is made the other.
+ * The difference between a realm and a document that describes it, and the changes that apply the
+ * document.
  *
- * <p>A user of the document without a password keeps the present one: documents without secrets can
- * be applied.
+ * <p>A listed user without a password keeps the current one, so documents without secrets can be
+ * applied.
  */
 final class RealmDifference {
 
-  /** The most characters of a value that are told. */
+  /** The maximum number of characters shown of a value. */
   private static final int SHOWN_MAX = 80;
 
   private static final String HISTORY = "history";
@@ -69,13 +70,13 @@ final class RealmDifference {
   private final List<Source> sourcesToRemove;
 
   /**
-   * Compares.
+   * Computes the difference.
    *
-   * @param present null when there is no such realm
+   * @param present null if the realm does not exist
    * @param prunes selects the roles that lose whatever the document lacks: grants, sources, or the
    *     user or group itself
    * @param replaced users who are deleted before the document's users take their names
-   * @param isKept whether a user may be in a document
+   * @param isKept false for transient users, which no document lists
    */
   RealmDifference(
       @Nullable Realm present,
@@ -317,9 +318,9 @@ final class RealmDifference {
   }
 
   /**
-   * Returns what is to be done: {@code action} (add, update, remove), {@code kind}, {@code name},
-   * and for an update {@code changes}, the keys with their old and new values. A new user or group
-   * has {@code changes} if it joins groups.
+   * Returns the changes: {@code action} (add, update, remove), {@code kind}, {@code name}, and for
+   * an update {@code changes}, the keys with their old and new values. A new user or group has
+   * {@code changes} if it joins groups.
    */
   List<Map<String, String>> items() {
     return items;
@@ -415,21 +416,20 @@ final class RealmDifference {
         .toList();
   }
 
-  /** Names what is in the document, and does not go together in the realm that it has become. */
+  /** Returns the applied realm's inconsistencies, if the document has unresolved references. */
   List<String> findings(SecurityDirectory directory) {
     return wanted.unresolved().isEmpty()
         ? List.of()
         : Findings.in(realm(directory, wanted.definition().uri()), directory::realm).sentences();
   }
 
-  /** Does it. */
   void apply(SecurityDirectory directory) {
     Uri uri = wanted.definition().uri();
     if (present != null) {
-      // First, because others may get their names.
+      // First, because the document may reuse their names.
       directory.removeUsers(uri, deletedUsers());
     }
-    // As a whole: who comes back has of what is there only what is said again.
+    // In one step, so that a recreated role gets only what the document lists again.
     directory.merge(wanted);
     directory.removeGrants(uri, grantsToRemove);
     if (!sourcesToRemove.isEmpty()) {
@@ -442,7 +442,7 @@ final class RealmDifference {
     }
     directory.removeGroups(uri, groupsToRemove.stream().map(Group::name).toList());
     if (!wanted.unresolved().isEmpty()) {
-      // Memberships in a group that is gone have gone with the one that had its name meanwhile.
+      // Removing a group also removed the unresolved memberships that use its name.
       directory.merge(wanted);
     }
   }

@@ -68,7 +68,6 @@ final class RealmProcedures {
     this.masterRealm = masterRealm;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("realm.create", this::create, object("realm"))
@@ -211,7 +210,7 @@ final class RealmProcedures {
                 new PartialDocument(existing(directory, uri), call.dict(1)).overAll(),
                 directory::realm,
                 passwords);
-    // Passwords take long to make, and nobody else can change anything meanwhile.
+    // Hash passwords first: it is slow, and would block all other changes later.
     RealmContent content = wanted.apply(context.directory());
     guard.checkDelays(content.definition(), List.of());
     LossGuard.Losses losses = guard.ofKeeping(named(call), content.definition().histories());
@@ -221,7 +220,7 @@ final class RealmProcedures {
     return view(uri);
   }
 
-  /** Reads a realm with all that the document says of its objects. */
+  /** Parses a realm's document, including its objects. */
   private RealmContent content(
       AdminCall call,
       SecurityDirectory directory,
@@ -258,10 +257,7 @@ final class RealmProcedures {
     return content;
   }
 
-  /**
-   * Returns a realm with all that belongs to it, as a document that can be applied, or a part of
-   * it.
-   */
+  /** Returns a realm with all its objects as a document that can be applied, or one part of it. */
   private Object export(AdminCall call) {
     String part = call.textKeyword("part");
     if (part != null && !part.equals(DEFINITION)) {
@@ -320,7 +316,7 @@ final class RealmProcedures {
     return null;
   }
 
-  /** As many differences as are asked for; the others wait for {@code realm.differences}. */
+  /** Returns up to {@code limit} differences, and keeps the rest for {@code realm.differences}. */
   private Object told(AdminCall call, List<Map<String, String>> differences) {
     return context.uploads().first(call.call().session(), differences, Pages.limit(call));
   }
@@ -481,7 +477,7 @@ final class RealmProcedures {
     return pruning.withKeptMemberships(content, present);
   }
 
-  /** A document takes the place of the configuration file that the realm was removed from. */
+  /** Reopens a realm that was closed only by its removal from the configuration. */
   private Map<String, @Nullable Object> reopening(
       Realm present, Map<String, @Nullable Object> document) {
     if (!context.changes().isClosedByRemoval(present.uri())) {

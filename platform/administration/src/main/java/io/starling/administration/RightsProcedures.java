@@ -51,9 +51,9 @@ final class RightsProcedures {
   private final Supplier<@Nullable ExternalUsers> externals;
 
   /**
-   * Makes them.
+   * Creates the procedures.
    *
-   * @param rules gives the rule of a procedure, from the realm and its URI
+   * @param rules returns a procedure's grant rule, given the realm and the URI
    */
   RightsProcedures(
       AdminContext context,
@@ -66,7 +66,6 @@ final class RightsProcedures {
     this.rules = rules;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     Argument[] question = {text("name"), text("permission"), text("uri"), text("match").optional()};
     return List.of(
@@ -110,7 +109,7 @@ final class RightsProcedures {
     return null;
   }
 
-  /** Takes permissions away: of each grant of the same role, resource and effect those named. */
+  /** Removes the named permissions from each grant with the same role, resource and effect. */
   private @Nullable Object revoke(AdminCall call) {
     List<Grant> revoked = context.documents(call, call.realm()).revoked(call.dict(0));
     call.about(urisOf(revoked));
@@ -140,7 +139,7 @@ final class RightsProcedures {
         .collect(Collectors.joining(", "));
   }
 
-  /** Returns whether there was something to take. */
+  /** Returns whether any permission was removed. */
   private static boolean take(SecurityDirectory draft, Realm realm, Grant less) {
     List<Grant> touched =
         realm.rules().grants().stream()
@@ -160,7 +159,7 @@ final class RightsProcedures {
 
   // ---------------------------------------------------------------------------- questions
 
-  /** Returns the grants of a user or group, with those of all groups around it. */
+  /** Returns the grants of a user or group, including those inherited from groups. */
   static List<Map<String, Object>> grantsOf(Realm realm, Role role) {
     Set<Role> roles = Subjects.roles(realm, role);
     return realm.effectiveRules().grants().stream()
@@ -296,7 +295,7 @@ final class RightsProcedures {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the grants that a call asks for. */
+  /** Returns the requested page of grants. */
   static <V extends Map<String, ?>> List<V> page(AdminCall call, Function<Grant, V> view) {
     return Pages.ofNameless(
         call,

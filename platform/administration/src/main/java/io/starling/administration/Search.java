@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the objects of a list that have a text in one of their values, whatever its case: the
- * keyword argument {@code search}.
+ * Filters a list by the keyword {@code search}: an object matches if one of its values contains the
+ * string, ignoring case.
  */
 final class Search {
 
-  /** What all objects of a list have in common. */
+  /** Keys that are not searched, because all objects of a list have the same values. */
   private static final Set<String> COMMON = Set.of("type", "version");
 
   private Search() {}
 
-  /** Returns those that a call looks for: all when it names no text. */
+  /** Returns the matching items; all of them if the call has no search. */
   static <T> Stream<T> in(AdminCall call, Stream<T> all, Function<T, ? extends Map<?, ?>> view) {
     String wanted = wanted(call);
     if (wanted.isEmpty()) {
@@ -34,7 +34,7 @@ final class Search {
                             && has(entry.getValue(), wanted)));
   }
 
-  /** Returns whether a call looks for something. */
+  /** Returns whether a call has a search string. */
   static boolean isAsked(AdminCall call) {
     return !wanted(call).isEmpty();
   }

@@ -33,7 +33,6 @@ final class SourceProcedures {
     this.context = context;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
         ofRealm("source.add", this::add, object("source"))
@@ -159,8 +158,8 @@ final class SourceProcedures {
   }
 
   /**
-   * Returns the sources that count for a user, or one of no name, at an address; the most exact
-   * first.
+   * Returns the sources that apply to a user, {@code all} or {@code anonymous} at an address, the
+   * most specific first.
    */
   private Object match(AdminCall call) {
     InetAddress address = call.has(1) ? address("ip", call.text(1)) : null;
@@ -179,7 +178,7 @@ final class SourceProcedures {
     }
   }
 
-  /** Returns the sources that a call asks for. */
+  /** Returns the requested page of sources. */
   static <V extends Map<String, ?>> List<V> page(AdminCall call, Function<Source, V> view) {
     return Pages.ofNameless(
         call, call.realm().sources().stream(), view, "usernames", "cidr", "authmethod");

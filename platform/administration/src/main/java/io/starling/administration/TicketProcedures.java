@@ -36,18 +36,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedures {@code starling.ticket.*}. Users issue, list and revoke their own tickets; those
- * of others only administrators do.
+ * The procedures {@code starling.ticket.*}. Users issue, list and revoke their own tickets. Only
+ * administrators can access other users' tickets.
  */
 final class TicketProcedures {
 
   private static final int NAME_LENGTH = 254;
   private static final String INVALID_TICKET = "invalid_ticket";
 
-  /** What nobody may touch who may not change users. */
+  /** The noun in the error for accessing another user's tickets. */
   private static final String TICKETS = "tickets";
 
-  /** Stands for all users, of whom none has this name. */
+  /** Selects all users. No user can have this name. */
   private static final String EVERYBODY = Role.ALL.toString();
 
   private static final String TICKET_SHAPE =
@@ -68,7 +68,6 @@ final class TicketProcedures {
     this.tickets = tickets;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
         ofUser("ticket.issue", this::issue)
@@ -164,7 +163,7 @@ final class TicketProcedures {
   private static Set<String> roles(AdminCall call, Principal caller) {
     Object given = call.call().kwargs().get("roles");
     if (given == null) {
-      // Whoever knows the password could log in with all roles anyway.
+      // A caller who knows the password could log in with all roles anyway.
       return caller.credential() == null ? Set.of() : Roles.limitOf(caller.rights());
     }
     if (!(given instanceof List<?> names) || names.isEmpty()) {
@@ -341,7 +340,7 @@ final class TicketProcedures {
     return authid;
   }
 
-  /** Returns what everybody may see who may see the ticket. */
+  /** Returns a ticket's metadata, without the token. */
   private static Map<String, @Nullable Object> view(Ticket ticket) {
     Map<String, @Nullable Object> scope = new LinkedHashMap<>();
     scope.put("type", ticket.scope().wireName());

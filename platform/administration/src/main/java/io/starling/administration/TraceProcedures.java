@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The procedures {@code starling.trace}, {@code starling.why.dropped} and {@code
- * starling.why.login}: what becomes of messages and logins on all nodes. Administrators of a realm
- * see that realm. Those of the master realm see all, or the one that they name.
+ * starling.why.login}, which show the outcome of messages and logins on all nodes. A realm's
+ * administrators see that realm. The master realm's see all realms, or the one that they name.
  *
  * <p>Threads: safe for all. A trace keeps its thread until it ends.
  */
@@ -45,16 +45,16 @@ final class TraceProcedures {
   static final Uri LOSSES = Uri.of("starling.nodes.losses");
   static final Uri LOGINS = Uri.of("starling.nodes.refused_logins");
 
-  /** Is granted to those who may see payloads. */
+  /** A grant for this URI allows a caller to see payloads. */
   static final Uri PAYLOADS = Uri.of("starling.trace.payload");
 
-  /** What callers may choose; aliases take any keywords, which must not get to other nodes. */
+  /** The allowed filters. Aliases accept any keyword, and others must not reach other nodes. */
   private static final List<String> FILTERS =
       List.of("uri", "user", "session", "address", "payload");
 
   private static final int TURNS_PER_SECOND = 2;
 
-  /** How long a caller waits who is told all in the end, if they do not say, and for how much. */
+  /** The default duration and the message limit of a trace without progressive results. */
   private static final long SECONDS_UNSEEN = 1;
 
   private static final int PASSAGES_UNSEEN = 10_000;
@@ -96,11 +96,11 @@ final class TraceProcedures {
   private final Supplier<List<DurableLoss>> durableLosses;
   private final Supplier<List<DurableLoss>> skips;
 
-  /** Is open for each session that has had a trace. */
+  /** A latch for each session that has run a trace, released when the session ends. */
   private final Map<Long, CountDownLatch> sessions = new ConcurrentHashMap<>();
 
   /**
-   * Makes the procedures.
+   * Creates the procedures.
    *
    * @param node the name of this node
    */
@@ -124,7 +124,6 @@ final class TraceProcedures {
     this.budget = budget;
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
 
     return List.of(
@@ -149,7 +148,7 @@ final class TraceProcedures {
             .at("GET /realms/{realm}/refused_logins"));
   }
 
-  /** A session has ended, and its traces with it. */
+  /** Stops the traces of a session that has ended. */
   void ended(long session) {
     CountDownLatch end = sessions.remove(session);
     if (end != null) {
@@ -157,7 +156,7 @@ final class TraceProcedures {
     }
   }
 
-  /** Returns the realm that a call is about; null for all. */
+  /** Returns the call's target realm; null for all realms. */
   private @Nullable String realm(AdminCall call) {
     String realm = call.realm().uri().text();
     boolean isNamed = !call.call().args().isEmpty();
@@ -176,9 +175,9 @@ final class TraceProcedures {
   }
 
   /**
-   * Tells messages as they pass, or in the end to a caller who takes no progressive results.
+   * Streams messages as progressive results, or returns them at the end if the caller takes none.
    *
-   * @param memory is charged with the messages that are kept until the end
+   * @param memory is charged for the messages that are kept until the end
    */
   private List<Object> trace(AdminCall call, Reservation memory) {
     ServiceCall caller = call.call();
@@ -195,7 +194,7 @@ final class TraceProcedures {
       List<Map<String, @Nullable Object>> passages = publishers.name(passages(call, wanted));
       passages.addAll(ofFeatures.poll());
       if (turn == turns) {
-        passages.addAll(publishers.name(List.of())); // Nothing more comes that could name them.
+        passages.addAll(publishers.name(List.of())); // Flush: no later round can name them.
       }
       checkPermissions(call); // After the fetch, so nothing newer than a revocation is shown.
       if (caller.takesProgress()) {
@@ -228,7 +227,7 @@ final class TraceProcedures {
     }
   }
 
-  /** An empty result tells the caller that the trace goes on, and finds out whether they wait. */
+  /** Starts with an empty result as a heartbeat. Returns false if the caller no longer waits. */
   private static boolean tell(ServiceCall caller, List<Map<String, @Nullable Object>> passages) {
     boolean waits = caller.progress(List.of());
     for (Map<String, @Nullable Object> passage : passages) {
@@ -281,7 +280,7 @@ final class TraceProcedures {
         && context.isAdministrator(own, call.call().principal(), procedure);
   }
 
-  /** Returns what has passed since the last time, and how much more there was. */
+  /** Returns the messages since the last poll, and a count of those that each node skipped. */
   private List<Map<String, @Nullable Object>> passages(AdminCall call, Map<String, Object> wanted) {
     List<Map<String, @Nullable Object>> passages = new ArrayList<>();
     for (Part part : ask(call, PASSAGES, wanted)) {
@@ -302,7 +301,7 @@ final class TraceProcedures {
     return passages;
   }
 
-  /** Procedures that decide on logins are told passwords. */
+  /** Removes the payloads of dynamic authenticators, which contain passwords. */
   private void hideLogins(List<Map<String, @Nullable Object>> passages) {
     Set<Object> procedures = new HashSet<>();
     for (Realm realm : context.directory().realms()) {
@@ -325,7 +324,7 @@ final class TraceProcedures {
         call, LOSSES, Stream.concat(durableLosses.get().stream(), skips.get().stream()).toList());
   }
 
-  /** Returns what all nodes remember of the realms that a call is about, the latest first. */
+  /** Returns all nodes' recent entries for the call's realms, the latest first. */
   private Object latest(AdminCall call, Uri remembered, List<DurableLoss> stored) {
     String realm = realm(call);
     Stream<Map<String, @Nullable Object>> recent =
@@ -339,10 +338,10 @@ final class TraceProcedures {
 
   // -------------------------------------------------------------------------------- nodes
 
-  /** What a node has answered. */
+  /** One node's response. */
   private record Part(String node, List<?> values) {}
 
-  /** Asks all nodes; the answer of the call has a warning of those that do not answer. */
+  /** Queries all nodes, and adds a warning for each one that does not answer. */
   private List<Part> ask(AdminCall call, Uri procedure, Map<String, Object> kwargs) {
     CallOutcome outcome = meta.call(masterRealm, procedure, List.of(), kwargs);
     if (outcome.kwargs().get("unreachable") instanceof List<?> silent) {
@@ -361,7 +360,7 @@ final class TraceProcedures {
     return new Part(told.getFirst() instanceof String name ? name : node, (List<?>) told.getLast());
   }
 
-  /** Returns messages with the name of their node behind their time. */
+  /** Adds the node's name to each message, after its time. */
   private static List<Map<String, @Nullable Object>> named(String node, List<?> messages) {
     List<Map<String, @Nullable Object>> named = new ArrayList<>();
     for (Object message : messages) {

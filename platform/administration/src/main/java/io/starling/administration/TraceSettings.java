@@ -4,9 +4,9 @@ import io.starling.settings.Key;
 import java.time.Duration;
 
 /**
- * How much administrators may see of messages that pass.
+ * The limits of message traces.
  *
- * @param rate messages a second
+ * @param rate messages per second
  * @param perRealm the maximum number of concurrent traces of one realm
  */
 public record TraceSettings(

@@ -15,21 +15,18 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is too long for one message of a session: the document of a realm, which comes in parts
- * until a call needs all of it, and the list that answers that call, which is fetched in parts. A
- * file with several realms also needs their preview. All belong to the session and are gone when it
- * ends.
+ * Per-session data that is too large for one message: a realm's document, which is uploaded in
+ * parts, and the resulting list, which is fetched in parts. It also holds the preview for a file
+ * with several realms. All of it is dropped when the session ends.
  *
  * <p>Threads: safe for all.
  */
 public final class Uploads {
 
-  /**
-   * The lists of a document, which are joined; of other keys the last part that has them counts.
-   */
+  /** The keys whose lists are concatenated across parts. For other keys, the last part wins. */
   static final Set<String> LISTS = Set.of("users", "groups", "sources", "grants");
 
-  /** What one session has. Guarded by itself. */
+  /** One session's state. Guarded by itself. */
   private static final class OfSession {
     final Deque<byte[]> parts = new ArrayDeque<>();
     long bytes;
@@ -44,32 +41,32 @@ public final class Uploads {
   private final LongAdder refusals = new LongAdder();
 
   /**
-   * Makes a place without parts.
+   * Creates an empty buffer.
    *
-   * @param bytesMax what the parts of all sessions may have together, as they are kept
+   * @param bytesMax the maximum encoded size of all sessions' parts together
    */
   public Uploads(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** Returns how many bytes the parts have that are kept now. */
+  /** Returns the total size of the buffered parts. */
   public long bytes() {
     return bytes.get();
   }
 
-  /** Returns how many parts were refused because there were too many bytes. */
+  /** Returns the number of parts refused because of the size limit. */
   public long refusals() {
     return refusals.sum();
   }
 
   /**
-   * Notes that a session begins to keep something; before it ends, in the order of its messages.
+   * Registers a session. Call it in the order of the session's messages, before the session ends.
    */
   void begins(long session) {
     sessions.computeIfAbsent(session, _ -> new OfSession());
   }
 
-  /** Drops what a session has. */
+  /** Drops a session's state. */
   void ended(long session) {
     OfSession own = sessions.remove(session);
     if (own != null) {
@@ -82,9 +79,9 @@ public final class Uploads {
   }
 
   /**
-   * Keeps a part of a document.
+   * Buffers a part of a document.
    *
-   * @param number of the part, from 1, which begins anew
+   * @param number the part's number; 1 starts a new upload
    */
   void add(long session, Map<String, @Nullable Object> part, long number) {
     OfSession own = of(session);
@@ -112,10 +109,10 @@ public final class Uploads {
   }
 
   /**
-   * Returns a whole document, whose parts are kept no longer.
+   * Assembles a document, and drops its buffered parts.
    *
-   * @param last the part that is not among those that are kept
-   * @param count how many have to be kept
+   * @param last the final part, which is not buffered
+   * @param count the expected number of buffered parts
    */
   Map<String, @Nullable Object> take(long session, Map<String, @Nullable Object> last, long count) {
     if (count == 0) {
@@ -183,11 +180,11 @@ public final class Uploads {
     }
   }
 
-  /** Returns the first of a list, and keeps the others for {@link #rest}. */
+  /** Returns the first items of a list, and keeps the others for {@link #rest}. */
   List<Map<String, String>> first(long session, List<Map<String, String>> answer, long limit) {
     OfSession own = sessions.get(session);
     if (own == null) {
-      return List.of(); // Nobody is there to read it.
+      return List.of(); // The session has ended.
     }
     synchronized (own) {
       own.answer = own.isOver ? List.of() : answer;
@@ -195,7 +192,7 @@ public final class Uploads {
     }
   }
 
-  /** Returns the next of the list that was answered last. */
+  /** Returns the next items of the session's last list. */
   List<Map<String, String>> rest(long session, long limit) {
     OfSession own = of(session);
     synchronized (own) {

@@ -150,7 +150,7 @@ final class UserProcedures extends MemberProcedures<User> {
     return changed;
   }
 
-  /** By way of the document, whose rules hold. */
+  /** Goes through the document parser, so that its validation applies. */
   @Override
   User withGroups(ObjectDocuments documents, User user, Set<String> groups) {
     return documents.user(user, Map.of("groups", List.copyOf(groups)));
@@ -230,7 +230,7 @@ final class UserProcedures extends MemberProcedures<User> {
     put(draft, realm, present.withPasswords(records));
   }
 
-  /** Refuses to set what would not count. */
+  /** Refuses credentials for a single sign-on user, because they would have no effect here. */
   private static void checkKeptHere(User user) {
     if (user.ssoRealmUri() != null) {
       throw AdminException.invalid(

@@ -20,10 +20,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Objects as administrators see them: as Bondy tells them, without secrets. */
+/** The representations of objects for administrators: in Bondy's format, without secrets. */
 final class Views {
 
-  /** How the network of a source for all addresses is told. */
+  /** The network that is shown for a source that admits all addresses. */
   static final String EVERYWHERE = "0.0.0.0/0";
 
   private static final String HISTORIES = "event_history";

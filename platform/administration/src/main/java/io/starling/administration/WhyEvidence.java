@@ -43,7 +43,7 @@ final class WhyEvidence {
    * Creates the evidence for one request.
    *
    * @param coversAllRealms whether the caller may learn about other realms
-   * @param report is told of the nodes that do not answer
+   * @param report records the nodes that do not answer
    */
   WhyEvidence(MetaApi meta, Uri realm, boolean coversAllRealms, WhyReport report) {
     this.meta = meta;

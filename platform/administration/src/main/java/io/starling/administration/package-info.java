@@ -1,6 +1,6 @@
 /**
- * Administration by WAMP: the procedures {@code starling.*}, by which realms and all that belongs
- * to them are looked at and changed while the router runs.
+ * Administration over WAMP: the procedures {@code starling.*}, which read and change realms and
+ * their objects while the router runs.
  *
  * <p>Start here: {@link io.starling.administration.AdminProcedures}.
  */

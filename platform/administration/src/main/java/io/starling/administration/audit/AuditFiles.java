@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The files of an audit log and their lines. */
 final class AuditFiles {
 
-  /** Says in a line that files were removed, up to another line. */
+  /** The key of an entry that records the deletion of old files, and names their last line. */
   static final String REMOVED = "removed";
 
   private static final int BLOCK = 64 << 10;
@@ -35,20 +35,20 @@ final class AuditFiles {
   private AuditFiles() {}
 
   /**
-   * Where a file ends.
+   * The end of a file's valid content.
    *
-   * @param position behind its last whole line; 0 when it has none
+   * @param position the offset after its last complete line; 0 if it has none
    * @param line that line
    */
   record End(long position, Line line) {}
 
-  /** A line as it was read: what it says, without {@code hash}, and that. */
+  /** A parsed line: its fields without {@code hash}, and the hash. */
   record Line(Map<String, @Nullable Object> said, String hash) {
 
-    /** What the first line of all follows. */
+    /** The virtual predecessor of the first line. */
     static final Line BEFORE_ALL = new Line(Map.of("seq", 0L), AuditLog.GENESIS);
 
-    /** Reads a line; null when it is none of such a log. */
+    /** Parses a line; null if it is not an audit entry. */
     static @Nullable Line read(byte[] text) {
       try {
         Map<String, @Nullable Object> said =
@@ -65,7 +65,7 @@ final class AuditFiles {
       return said.get("seq") instanceof Long seq ? seq : 0;
     }
 
-    /** Returns the last line of files that were removed by the word of this one, or null. */
+    /** Returns the last deleted line if this entry records a deletion of files, otherwise null. */
     @Nullable Line removed() {
       return said.get(REMOVED) instanceof Map<?, ?> last
               && last.get("seq") instanceof Long seq
@@ -103,7 +103,7 @@ final class AuditFiles {
     }
   }
 
-  /** Returns the lines of a file, the last one perhaps without its end. */
+  /** Returns the lines of a file. The last one may be incomplete. */
   static List<byte[]> lines(Path file) throws IOException {
     byte[] all = Files.readAllBytes(file);
     List<byte[]> lines = new ArrayList<>();
@@ -121,9 +121,9 @@ final class AuditFiles {
   }
 
   /**
-   * Finds the last whole line of a file, from behind.
+   * Finds the last complete line of a file, reading backwards.
    *
-   * @throws IOException when it is none of an audit log
+   * @throws IOException if that line is not an audit entry
    */
   static End endOf(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -148,7 +148,7 @@ final class AuditFiles {
     }
   }
 
-  /** Returns the place behind the last line end before another place; 0 when there is none. */
+  /** Returns the index after the last newline before an index; 0 if there is none. */
   private static int behindLast(byte[] text, int before) {
     int end = Math.max(0, before);
     while (end > 0 && text[end - 1] != '\n') {
@@ -157,7 +157,7 @@ final class AuditFiles {
     return end;
   }
 
-  /** Returns the hash of a line that says something, behind a line of a hash. */
+  /** Computes a line's hash from the previous line's hash and its own fields. */
   static String hash(String before, Map<String, ? extends @Nullable Object> said) {
     MessageDigest sha256 = Hashes.sha256();
     sha256.update(before.getBytes(StandardCharsets.US_ASCII));

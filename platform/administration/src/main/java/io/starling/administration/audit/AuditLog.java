@@ -23,23 +23,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A log of acts in files of JSON lines. Each line has a number and, as {@code hash}, the SHA-256 of
- * the hash of the line before and of its own text without {@code hash}: who removes or changes a
- * line would have to write all that come after it anew, and {@link AuditVerification} tells. Lines
- * cut off the end show only by a number and hash that somebody has noted elsewhere.
+ * A hash-chained log in files of JSON lines. Each line has a number and a {@code hash}: the SHA-256
+ * of the previous line's hash and its own text without {@code hash}. {@link AuditVerification}
+ * detects a removed or changed line, unless all later lines were rewritten. Detecting a truncated
+ * end needs a number and hash that were recorded elsewhere.
  *
  * <pre>{@code
  * {"seq":7,"time":"2026-11-20T12:00:00Z","procedure":"user.add",...,"hash":"9f86d0..."}
  * }</pre>
  *
- * <p>A line is on the medium when {@link #append} returns. One that could not be written, as on a
- * full disk, is taken back, and the next one has its place. A file that has reached its size is
- * kept under the number of its first line, and the next begins. A line that was cut off by a power
- * failure is taken away when the log is opened.
+ * <p>A line is synced when {@link #append} returns. A failed write, as on a full disk, is rolled
+ * back, and the next line reuses its number. Files are rotated by size, and named for their first
+ * line's number. A line torn by a power failure is removed when the log is opened.
  *
- * <p>Files whose last line is older than lines are kept are removed when the log is opened and when
- * a file begins. Before that a line says so, with the number and hash of the last line that goes,
- * so that the chain can be followed from there:
+ * <p>Files whose last line is past the retention time are deleted on opening and on rotation. A
+ * line first records the number and hash of the last deleted line, so that the chain can be
+ * verified from there:
  *
  * <pre>{@code
  * {"seq":900,"time":"2027-11-20T12:00:00Z","removed":{"seq":512,"hash":"1f3a..."},"hash":"77b2..."}
@@ -51,7 +50,7 @@ public final class AuditLog implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
 
-  /** What is hashed before the first line. */
+  /** The previous hash for the first line. */
   static final String GENESIS = "0".repeat(64);
 
   private final Path directory;
@@ -61,7 +60,7 @@ public final class AuditLog implements AutoCloseable {
   private DiskFile file;
   private boolean isClosed;
 
-  /** Behind the last line that is on the medium. */
+  /** The offset after the last synced line. */
   private long position;
 
   private long lastSeq;
@@ -88,11 +87,11 @@ public final class AuditLog implements AutoCloseable {
   }
 
   /**
-   * Opens the log of a directory; makes it, if it is not there.
+   * Opens the log in a directory, and creates it if needed.
    *
-   * @param fileBytes the size at which the next file is begun
-   * @param keep how old lines become at least; zero for ever
-   * @throws IOException when it cannot be written, or its last line is not of such a log
+   * @param fileBytes the size at which a new file is started
+   * @param keep the minimum time to keep lines; zero to keep them forever
+   * @throws IOException if it cannot be written, or its last line is not an audit entry
    */
   public static AuditLog open(Path directory, long fileBytes, Duration keep, InstantSource clock)
       throws IOException {
@@ -119,10 +118,10 @@ public final class AuditLog implements AutoCloseable {
   }
 
   /**
-   * Appends a line.
+   * Appends and syncs a line.
    *
-   * @param act what it says, besides number, time and hash
-   * @throws IOException when it has not reached the medium; the next one may
+   * @param act its fields, apart from the number, time and hash
+   * @throws IOException if the line was not synced; a later append may succeed
    */
   public synchronized void append(Map<String, ? extends @Nullable Object> act) throws IOException {
     Map<String, @Nullable Object> line = new LinkedHashMap<>();
@@ -162,7 +161,7 @@ public final class AuditLog implements AutoCloseable {
     position = end;
   }
 
-  /** Takes away what there is of a line that could not be written; the next one tries again. */
+  /** Truncates a partly written line. If that fails, the next append tries again. */
   private void takeBack(IOException reason) {
     try {
       file.truncate(position);
@@ -171,7 +170,7 @@ public final class AuditLog implements AutoCloseable {
     }
   }
 
-  /** Removes the files that are old, the oldest first, so that what stays has no gap. */
+  /** Deletes expired files, the oldest first, so that the rest has no gap. */
   private void removeOld() {
     if (keep.isZero()) {
       return;
@@ -215,7 +214,6 @@ public final class AuditLog implements AutoCloseable {
     full.close();
   }
 
-  /** Returns whether it is not closed. */
   public synchronized boolean isOpen() {
     return !isClosed;
   }

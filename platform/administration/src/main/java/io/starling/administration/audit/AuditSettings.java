@@ -4,10 +4,10 @@ import io.starling.settings.Key;
 import java.time.Duration;
 
 /**
- * Whether administrative acts are written to the audit log, and how.
+ * The settings of the audit log.
  *
- * @param fileSize bytes
- * @param keep zero for ever
+ * @param fileSize in bytes
+ * @param keep zero to keep lines forever
  */
 public record AuditSettings(
     @Key(

@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether an audit log is whole. One whose oldest files were removed by the log itself begins
- * behind them: see {@link AuditLog}.
+ * The result of verifying an audit log's hash chain. If the log has deleted its oldest files, the
+ * chain starts after them: see {@link AuditLog}.
  *
- * @param lines how many lines were good from the beginning
- * @param lastSeq the number of the last good line; 0 when there is none
+ * @param lines the number of valid lines from the start
+ * @param lastSeq the number of the last valid line; 0 if there is none
  * @param lastHash its hash
- * @param problem what is wrong behind it, with file and line; null when nothing is
+ * @param problem the first error, with file and line; null if there is none
  */
 public record AuditVerification(
     long lines, long lastSeq, String lastHash, @Nullable String problem) {
@@ -56,9 +56,7 @@ public record AuditVerification(
     return new AuditVerification(seq - before.seq(), seq, hash, null);
   }
 
-  /**
-   * Returns what the first line follows: nothing, or the last one that the log says it has removed.
-   */
+  /** Returns the first line's predecessor: the last line recorded as deleted, if any. */
   private static Line beginning(List<Path> files) throws IOException {
     if (!files.isEmpty() && AuditFiles.firstSeq(files.getFirst()) > 1) {
       for (Path file : files.reversed()) {

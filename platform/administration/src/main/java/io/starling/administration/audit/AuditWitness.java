@@ -29,30 +29,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes administrative acts to the audit log: who, from where, what, and what it was before and
- * after.
+ * Writes administrative acts to the audit log: the caller, their origin, the procedure, and the
+ * object before and after.
  *
- * <p>An act is written when it has been carried out, so one that cannot be written is there all the
- * same: it is logged and counted. As soon as the log takes lines again, one has the number of the
- * acts that are missing before it. Whether the caller is told, and everything refused until then,
- * is the operator's decision.
+ * <p>An act is written after it was performed, so it stays in effect if the write fails. The
+ * failure is logged and counted. Once the log is writable again, a line records the number of
+ * missing acts. The operator decides whether the caller gets an error, and whether changes are
+ * refused until then.
  *
  * <p>Refused calls get a limited number of lines, and one more line counts the rest. Calls without
  * permission have limits of their own, because any client can make them.
  *
- * <p>Threads: safe for all; waits for the medium, except in {@link #sawDenial}.
+ * <p>Threads: safe for all; waits for the disk, except in {@link #sawDenial}.
  */
 public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditWitness.class);
 
-  /** Stands for the procedure where somebody has logged in. */
+  /** The procedure name in a line for a login. */
   private static final String LOGIN = "login";
 
-  /** Stands for the procedures of refused calls that are only counted. */
+  /** The procedure name in a line that counts refused calls. */
   private static final String REFUSED = "refused";
 
-  /** Stands for the procedures of acts that could not be written. */
+  /** The procedure name in a line that counts unwritten acts. */
   private static final String MISSING = "missing";
 
   private static final List<Limit> FAILURES_PER_MINUTE = List.of(new Limit(100, "all"));
@@ -69,7 +69,7 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
   private final BiConsumer<Duration, Runnable> scheduler;
   private final AtomicLong failures = new AtomicLong();
 
-  /** How many acts are missing behind the last line. */
+  /** The number of unwritten acts since the last line. */
   private long missing;
 
   private final Refusals failed = new Refusals(Duration.ofMinutes(1), this::writeRestLater);
@@ -79,9 +79,9 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
   private final Queue<Map<String, @Nullable Object>> queued = new ConcurrentLinkedQueue<>();
 
   /**
-   * Makes a witness that writes to a log, which stays the caller's.
+   * Creates a witness. The caller still owns the log.
    *
-   * @param isRequired whether nothing may be changed that cannot be written
+   * @param isRequired whether changes are refused while the log cannot be written
    */
   public AuditWitness(AuditLog log, Uri masterRealm, boolean isRequired) {
     this(
@@ -184,7 +184,7 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
     return line;
   }
 
-  /** Writes how many acts are missing, if any are; whether the log takes lines. */
+  /** Writes the number of missing acts, if any. Returns false if that write fails. */
   private synchronized boolean notesMissing() {
     if (missing == 0) {
       return true;
@@ -199,7 +199,7 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
     return true;
   }
 
-  /** Writes what is left to write; to be called before the log is closed. */
+  /** Flushes pending lines and counts. Call it before closing the log. */
   @Override
   public void close() {
     writeQueued();
@@ -208,7 +208,7 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
     notesMissing();
   }
 
-  /** Keeps a login that is worth a line: with what is there for emergencies. */
+  /** Audits a login with a bootstrap or recovery token. */
   public void sawLogin(Authenticator.Attempt attempt, Principal principal) {
     Caller caller = new Caller(attempt.realm(), principal, attempt.session(), attempt.origin());
     String authid = principal.authid();

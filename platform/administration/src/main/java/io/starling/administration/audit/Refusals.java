@@ -48,7 +48,7 @@ final class Refusals {
     return false;
   }
 
-  /** Returns how many were only counted since it was last asked. */
+  /** Returns and resets the number of calls that got no line. */
   synchronized long takeRest() {
     long taken = rest;
     rest = 0;

@@ -1,5 +1,5 @@
 /**
- * The record of who changed what: files that show it when something of them is removed or changed.
+ * The audit log: tamper-evident files that record who changed what.
  *
  * <p>Start here: {@link io.starling.administration.audit.AuditLog}.
  */

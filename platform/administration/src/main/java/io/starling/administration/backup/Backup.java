@@ -41,16 +41,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backup: all that a store had at one moment, or some realms of it, as a file. It has no {@link
+ * A backup file: a snapshot of a store, or of some of its realms. It has no {@link
  * SecretStore#UNARCHIVED} entries.
  *
  * <p>The file consists of {@linkplain BackupLines dicts}: a head with the format, its version, the
- * time and the realms; one for each value with the names of its entry and field, when it expires,
- * and the value; and from version 3, one for each chunk of {@code events}. Values and chunks pass
- * through the store's codec, so they are encrypted if the store is.
+ * time and the realms; one per value, with its key, field and expiry; and from version 3, one per
+ * chunk of {@code events}. Values and chunks pass through the store's codec, so they are encrypted
+ * if the store is.
  *
- * @param created when it was made
- * @param realms whose entries are in it; empty for all
+ * @param realms the included realms; empty for all
  * @param values in the order of the store
  * @param hasEvents whether {@link #readEvents} has anything to read
  * @param gaps see {@link EventArchive.Outcome#gaps}
@@ -88,7 +87,6 @@ public record Backup(
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Value(Key key, String field, long expires, byte[] bytes) {}
 
-  /** Copies its arguments. */
   public Backup {
     realms = List.copyOf(realms);
     values = List.copyOf(values);
@@ -104,13 +102,12 @@ public record Backup(
   // ---------------------------------------------------------------------------- writing
 
   /**
-   * Writes a backup, complete or not at all. Nobody but the owner of the process can read it.
+   * Writes a backup, completely or not at all. Only the process's owner can read it.
    *
-   * @param view what is written
-   * @param realms whose entries; empty for all, with those that belong to no realm
+   * @param realms the realms to include; empty for all, plus the entries that belong to no realm
    * @param events null for a backup without events
    * @return how many values were written
-   * @throws java.nio.file.FileAlreadyExistsException when the file is there already
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   static long write(
       Path file,
@@ -121,7 +118,7 @@ public record Backup(
       @Nullable Events events)
       throws IOException {
     Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-    Files.createFile(file, OwnerOnly.file()); // Whoever has made it may write what is unfinished.
+    Files.createFile(file, OwnerOnly.file()); // Reserves the name, and so the temporary file.
     try {
       Files.deleteIfExists(unfinished);
       Files.createFile(unfinished, OwnerOnly.file());
@@ -198,8 +195,8 @@ public record Backup(
   /**
    * Reads a backup.
    *
-   * @param codec reads the values
-   * @throws IOException when it is not whole, was changed, or cannot be decrypted: with the reason
+   * @param codec decodes the values
+   * @throws IOException with the reason, if it is truncated, was changed, or cannot be decrypted
    */
   public static Backup read(Path file, ValueCodec codec) throws IOException {
     return open(
@@ -232,10 +229,10 @@ public record Backup(
   }
 
   /**
-   * Reads a backup and keeps nothing of it, however large it is.
+   * Verifies a backup of any size without keeping it in memory.
    *
-   * @param reader gets the fields of each entry; throws {@link IllegalArgumentException} for what
-   *     nobody could restore
+   * @param reader gets the fields of each entry; throws {@link IllegalArgumentException} if the
+   *     entry could not be restored
    * @throws IOException as {@link #read} does
    */
   public static void check(Path file, ValueCodec codec, BiConsumer<Key, Map<String, byte[]>> reader)
@@ -271,7 +268,7 @@ public record Backup(
     }
   }
 
-  /** What is made of a file; {@link IllegalArgumentException} tells what is wrong with it. */
+  /** Parses a file; throws {@link IllegalArgumentException} for invalid content. */
   @FunctionalInterface
   private interface Reading<T> {
     T of(InputStream in) throws IOException;
@@ -339,11 +336,11 @@ public record Backup(
   }
 
   /**
-   * Puts entries into a store that no node uses. Realms of the backup that the store has already
-   * are replaced as a whole. What had expired by the clock of the store vanishes by itself.
+   * Restores entries into a store that no node uses. Realms that the store already has are replaced
+   * completely. The store itself removes entries that have expired by its clock.
    *
-   * @param only the realms that are restored; null for all that is in it
-   * @return how many values were restored
+   * @param only the realms to restore; null for the whole backup
+   * @return the number of restored values
    */
   public long restoreTo(Store store, @Nullable Set<String> only) {
     Transaction drops = new Transaction();
@@ -362,7 +359,7 @@ public record Backup(
   }
 
   private long putValues(Store store, @Nullable Set<String> only, Transaction first) {
-    // Its values can have any stored form.
+    // The backup's values can be in any stored form.
     Transaction transaction = first.remove(StoredDocuments.FORMS);
     long bytes = 0;
     long restored = 0;

@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The backups of a node: files of one folder.
+ * A node's backups, which are the files in one folder.
  *
  * <p>Threads: safe for all; waits for the disk.
  */
 public final class Backups {
 
-  /** What names of files may be: nothing that leads out of the folder. */
+  /** The allowed file names, which exclude path traversal. */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,199}");
 
   private static final DateTimeFormatter STAMP =
@@ -42,10 +42,10 @@ public final class Backups {
   private final InstantSource clock;
 
   /**
-   * Makes them.
+   * Manages the backups in a folder.
    *
-   * @param folder is made when the first backup is
-   * @param codec what the store's values are written with
+   * @param folder created with the first backup
+   * @param codec the store's value codec
    */
   public Backups(Path folder, Store store, ValueCodec codec, InstantSource clock) {
     this.folder = folder;
@@ -63,12 +63,12 @@ public final class Backups {
   public record BackupFile(String filename, long bytes, Instant made) {}
 
   /**
-   * Makes a backup, and reads it again as whoever restores it will.
+   * Creates a backup, and verifies it by reading it as a restore would.
    *
-   * @param filename null for one that tells the time
-   * @param realms whose entries; empty for all
-   * @throws IllegalArgumentException when the name leads elsewhere
-   * @throws IOException when it cannot be written or read again, or the file is there already
+   * @param filename null for a name with a timestamp
+   * @param realms the realms to include; empty for all
+   * @throws IllegalArgumentException if the name is not allowed
+   * @throws IOException if it cannot be written or read back, or the file exists
    */
   public BackupFile create(@Nullable String filename, List<String> realms) throws IOException {
     return create(filename, realms, store.view(), null);
@@ -168,9 +168,9 @@ public final class Backups {
   }
 
   /**
-   * Reads a backup, which proves that it is whole.
+   * Reads and verifies a backup.
    *
-   * @throws IOException when it is not, with the reason
+   * @throws IOException with the reason, if it is damaged
    */
   public Backup read(String filename) throws IOException {
     return Backup.read(file(filename), codec);

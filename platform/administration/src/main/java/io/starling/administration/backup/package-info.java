@@ -1,5 +1,5 @@
 /**
- * Backups of what a node keeps: files that are made while it runs.
+ * Backups of a node's data, written while the node runs.
  *
  * <p>Start here: {@link io.starling.administration.backup.Backup}.
  */

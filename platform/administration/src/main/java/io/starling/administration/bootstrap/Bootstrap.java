@@ -43,20 +43,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How the first administrator gets in. No password is made by default: as long as nobody in the
- * group {@code administrators} of the master realm can log in with a password or key, each start
- * makes a token, with which {@value #USER} can log in there. It is written to a file that only the
- * owner of the process can read.
+ * The login of the first administrator. There is no default password. While no member of the master
+ * realm's group {@code administrators} can log in with a password or key, each start generates a
+ * token for the user {@value #USER}. The token is written to a file that only the process's owner
+ * can read.
  *
- * <p>A token is good for one login: that spends it, and has another one written to the file before
- * it is answered. So a token that was seen is of no use, and who got in and did not make an
- * administrator finds the next one where the first was; a wrong one spends nothing. The token is
+ * <p>A token is valid for one login, which writes a new token to the file before it is answered. An
+ * observed token is therefore useless, and an operator who has not yet created an administrator
+ * finds the next one in the same file. A failed login does not spend the token. The token is
  * deleted as soon as an administrator can log in, except in development. Each login is logged and
- * in the audit log.
+ * audited.
  *
  * <p>An operator who has lost the administrator's password can write a {@link DeviceSecret} to the
  * file. This <i>recovery token</i> is valid for one login, which deletes the file. Its session can
- * administer whatever the realm's settings and grants are.
+ * administer regardless of the realm's settings and grants.
  *
  * <p>Threads: safe for all.
  */
@@ -72,10 +72,10 @@ public final class Bootstrap {
   private static final int TOKEN_BYTES = 32;
   private static final int PAUSE_SECONDS = 5;
 
-  /** The token is random: guessing it is hopeless, however cheap a guess is. */
+  /** A cheap hash is enough, because the token is random and cannot be guessed. */
   private static final Passwords CHEAP = new Passwords(PasswordSettings.DEFAULT.withPbkdf2(1));
 
-  /** How the token can be proven; anything else does not get the user in. */
+  /** The only authentication methods that are accepted for the token. */
   private static final Set<String> PROOFS =
       Stream.of(AuthMethod.WAMPCRA, AuthMethod.PASSWORD, AuthMethod.TICKET)
           .map(AuthMethod::wireName)
@@ -92,20 +92,19 @@ public final class Bootstrap {
   private volatile BooleanSupplier keepsToken = () -> false;
   private @Nullable String recoveryToken;
 
-  /** Is told of logins with a token. */
+  /** Observes logins with a token. */
   @FunctionalInterface
   public interface Witness {
 
-    /** Somebody was let in. */
+    /** Called after a successful login. */
     void saw(Authenticator.Attempt attempt, Principal principal);
   }
 
   /**
-   * Makes one that lets nobody in before {@link #prepare}.
+   * Creates an instance that has no token until {@link #prepare}.
    *
    * @param file where the token is written
-   * @param executor carries out what may wait
-   * @param witness is told of logins
+   * @param executor runs tasks that may block
    */
   public Bootstrap(
       DurableDirectory durable,
@@ -133,10 +132,10 @@ public final class Bootstrap {
   }
 
   /**
-   * Makes a token, if there is a group of administrators and nobody in it who can log in. On a full
-   * disk it does so when there is room.
+   * Generates a token if the administrators' group exists and no member can log in. On a full disk,
+   * it retries until there is space.
    *
-   * @throws UncheckedIOException when the file can never be written
+   * @throws UncheckedIOException if the file can never be written
    */
   public void prepare() {
     removeFile();
@@ -262,9 +261,9 @@ public final class Bootstrap {
   }
 
   /**
-   * Lets somebody in who has proven the token that was good when the login began, if it still is.
+   * Accepts a login and spends its token, if that token is still valid.
    *
-   * @param good that token
+   * @param good the token that was valid when the login began
    */
   private synchronized Authenticator.Step spend(
       Authenticator.Attempt attempt, String good, Authenticator.Accept accept) {
@@ -310,7 +309,7 @@ public final class Bootstrap {
     return accept;
   }
 
-  /** Changes nothing when the next token cannot be written: nobody would know it. */
+  /** Changes nothing if the next token cannot be written, because no operator could read it. */
   private void renew() {
     String next = RandomBytes.base64Url(TOKEN_BYTES);
     writeFile(next);
@@ -420,7 +419,7 @@ public final class Bootstrap {
     }
   }
 
-  /** There is no token any more; sessions that one opened stay. */
+  /** Revokes the token. Sessions that a token opened stay open. */
   private synchronized void end() {
     if (token != null) {
       token = null;

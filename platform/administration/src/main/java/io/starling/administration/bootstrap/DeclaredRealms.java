@@ -18,10 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The realms that the configuration of a node declares, and the master realm, which there always
- * is.
+ * The realms that a node's configuration declares, and the master realm, which always exists.
  *
- * <p>Threads: {@link #routing} any; documents are announced and laid by one at a time.
+ * <p>Threads: {@link #routing} from any; one at a time announces and lays documents.
  */
 public final class DeclaredRealms {
   private static final Logger LOG = LoggerFactory.getLogger(DeclaredRealms.class);
@@ -30,19 +29,19 @@ public final class DeclaredRealms {
   private volatile Map<Uri, RealmSettings> routing = Map.of();
   private volatile List<String> observable = List.of();
 
-  /** Empty once they are laid over what is kept, as they may be large. */
+  /** Emptied once they are applied, because they can be large. */
   private List<RealmDocuments.Document> waiting = List.of();
 
   /**
-   * Declares nothing yet.
+   * Starts without declared realms.
    *
-   * @param master the realm whose administrators administer all
+   * @param master the realm whose administrators administer all realms
    */
   public DeclaredRealms(Uri master) {
     this.master = master;
   }
 
-  /** Tells the router of these realms; {@link #lay} puts them into the directory. */
+  /** Makes these realms' routing settings available; {@link #lay} adds them to the directory. */
   public void announce(List<RealmDocuments.Document> documents) {
     waiting = documents;
     routing =
@@ -65,7 +64,7 @@ public final class DeclaredRealms {
   }
 
   /**
-   * Lays what was announced over what is kept.
+   * Applies the announced realms over the stored ones.
    *
    * @param secrets see {@link SecretPasswords}
    */

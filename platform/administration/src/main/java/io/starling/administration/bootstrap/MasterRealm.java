@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The realm of the administrators of all realms, where no configuration defines it. */
+/** The built-in master realm, used if the configuration does not define one. */
 final class MasterRealm {
   static final String ADMINISTRATORS = "administrators";
   static final String OBSERVERS = "observers";
@@ -34,8 +34,8 @@ final class MasterRealm {
       List.of("starling.", "bondy.", "com.bondy.", "com.leapsight.bondy.", "wamp.");
 
   /**
-   * What observers may call: it changes nothing, and tells no secrets. {@code starling.api.list}
-   * would: APIs contain what the node logs in to services with.
+   * The procedures that observers may call, which change nothing and reveal no secrets. {@code
+   * starling.api.list} is excluded, because APIs contain the node's credentials for services.
    */
   private static final List<Resource> READING =
       Stream.of(
@@ -91,9 +91,9 @@ final class MasterRealm {
   private MasterRealm() {}
 
   /**
-   * Returns what the realm has.
+   * Returns the realm's definition, groups, sources and grants.
    *
-   * @param hasObservers false where people have a group of this name already, for something else
+   * @param hasObservers false if operators already use a group of that name for something else
    * @param observable procedures of features that observers may call too
    */
   static RealmContent content(Uri uri, boolean hasObservers, List<String> observable) {

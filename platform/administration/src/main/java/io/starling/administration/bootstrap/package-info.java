@@ -1,6 +1,6 @@
 /**
- * What a node begins with: the realms that its configuration declares, and how the first
- * administrator gets in.
+ * A node's initial state: the realms that its configuration declares, and the first administrator's
+ * login.
  *
  * <p>Start here: {@link io.starling.administration.bootstrap.DeclaredRealms}, {@link
  * io.starling.administration.bootstrap.Bootstrap}.
