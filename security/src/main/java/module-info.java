@@ -1,6 +1,6 @@
 /**
- * Who may do what: realms, users, groups, grants and sources, the authentication methods and the
- * decision on rights. It implements the ports of the router's core.
+ * Realms, users, groups, grants and sources, with authentication and authorization. It implements
+ * the ports of the router's core.
  */
 module io.starling.security {
   requires static transitive org.jspecify;

@@ -3,7 +3,7 @@ package io.starling.security.document;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A document is wrong; it tells everything that is. */
+/** A document is invalid. The exception lists all of its errors. */
 public final class DocumentException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -15,7 +15,7 @@ public final class DocumentException extends RuntimeException {
     this.problems = List.copyOf(problems);
   }
 
-  /** Returns what is wrong, in the order of the document. */
+  /** Returns the errors in document order. */
   public List<DocumentProblem> problems() {
     return problems;
   }

@@ -3,9 +3,9 @@ package io.starling.security.document;
 import io.starling.settings.UrlSecrets;
 
 /**
- * Something wrong or doubtful in a document.
+ * An error or warning in a document.
  *
- * @param path where, written like {@code users[3].groups[0]}; empty for the whole
+ * @param path such as {@code users[3].groups[0]}; empty for the whole document
  * @param message what was found and what is expected; never a secret
  */
 public record DocumentProblem(String path, String message) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Documents of procedures that decide instead of a realm's users and grants. */
+/** Reads and writes the settings of dynamic authenticators and authorizers. */
 final class DynamicDocuments {
 
   private DynamicDocuments() {}

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Grants as documents: {@code {permissions, roles, resources: [{uri, match}]}}, or with {@code uri}
- * and {@code match} at the top. {@code effect: deny} makes denials of them, which Bondy does not
- * have. Each role and resource makes a grant.
+ * and {@code match} at the top. {@code effect: deny}, which Bondy lacks, makes them denials. Each
+ * pair of role and resource is one grant.
  */
 final class GrantDocument {
 
@@ -55,7 +55,7 @@ final class GrantDocument {
   /**
    * Reads the grants of a document.
    *
-   * @param isPresent finds permissions and URIs that are right whatever they look like
+   * @param isPresent selects permissions and URIs that are exempt from typo checks
    */
   static List<Grant> read(
       Location grant, RoleNames names, Compatibility compatibility, Predicate<String> isPresent) {
@@ -69,7 +69,7 @@ final class GrantDocument {
     for (String permission : permissions) {
       String mistake = Permission.mistake(permission);
       if (mistake != null && !isPresent.test(permission)) {
-        if (effect == Grant.Effect.DENY) { // It would take nothing away.
+        if (effect == Grant.Effect.DENY) { // The denial would have no effect.
           grant.report(Severity.MISTAKE, "permissions", mistake);
         } else {
           grant.report(Severity.WARNING, "permissions", mistake);
@@ -209,7 +209,7 @@ final class GrantDocument {
       }
     }
 
-    /** A grant with a star gives nothing, but a denial takes nothing away. */
+    /** A star matches nothing. That is harmless in a grant, but a mistake in a denial. */
     private void warnOfStar(Location resource, String uri) {
       if (effect == Grant.Effect.DENY) {
         resource.report(Severity.MISTAKE, "uri", UriPatterns.starMistake(uri));

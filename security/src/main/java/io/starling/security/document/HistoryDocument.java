@@ -23,7 +23,7 @@ final class HistoryDocument {
 
   static final String LIST = "event_history";
 
-  /** The keys whose defaults depend on where the events are. */
+  /** The keys whose defaults differ between memory and disk. */
   static final Set<String> BOUNDS =
       Set.of("events", "size", "time", "copies", "copies_missing", "full", "zone_replication");
 
@@ -36,7 +36,7 @@ final class HistoryDocument {
    * Reads the list of a realm. A mistaken URI is tolerated in a history that the realm already has,
    * so that it does not block changes to the rest of the realm.
    *
-   * @param present those that the realm has, whose order stays
+   * @param present the realm's histories, which keep their order
    */
   static List<HistorySettings> readAll(Location realm, List<HistorySettings> present) {
     Map<String, HistorySettings> all = new LinkedHashMap<>();
@@ -54,7 +54,7 @@ final class HistoryDocument {
     return List.copyOf(ordered.values());
   }
 
-  /** Reads one; null when something is wrong, which was reported. */
+  /** Reads a history; null after a reported error. */
   static @Nullable HistorySettings read(Location section) {
     return read(section, (_, _) -> false);
   }
@@ -64,7 +64,7 @@ final class HistoryDocument {
     return read(section, (_, _) -> true);
   }
 
-  /** Reads one, and reports the mistakes in its keys unless they are tolerated. */
+  /** Reads a history, and reports the mistakes in its keys unless they are tolerated. */
   private static @Nullable HistorySettings read(
       Location section, BiPredicate<HistorySettings, String> isTolerated) {
     Map<Location, String> mistakes = new LinkedHashMap<>();

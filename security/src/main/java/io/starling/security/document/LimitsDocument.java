@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The section {@code limits} of a realm or a group. Bytes are a number or a text like {@code
- * 64KiB}, the burst is a text like {@code 500ms}.
+ * The section {@code limits} of a realm or a group. A size is a number or a string like {@code
+ * 64KiB}, and the burst is a string like {@code 500ms}.
  */
 final class LimitsDocument {
 

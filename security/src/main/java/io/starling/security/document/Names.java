@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users or the groups that a document can speak of. Bondy ignores case in the names of its
- * files, so a name that nobody has is that of the only one who has it in another case.
+ * Resolves the user or group names in a document. Bondy's files ignore case, so a name without an
+ * exact match resolves to its only case-insensitive match.
  *
  * <p>Threads: safe for all.
  */
@@ -25,11 +25,11 @@ final class Names {
   private volatile @Nullable Map<String, String> folded;
 
   /**
-   * Makes the names.
+   * Creates a resolver.
    *
    * @param kind {@code user} or {@code group}
-   * @param all names everybody; asked for a name that nobody has only
-   * @param unresolved the names that need not be there
+   * @param all lists all names; called only if a name has no exact match
+   * @param unresolved the names that need not exist
    */
   Names(
       String kind, Predicate<String> isThere, Supplier<Stream<String>> all, Unresolved unresolved) {
@@ -39,7 +39,7 @@ final class Names {
     this.unresolved = unresolved;
   }
 
-  /** Names that mean just who has them. */
+  /** Returns a resolver that accepts only exact matches. */
   static Names exact(String kind, Predicate<String> isThere) {
     return new Names(kind, isThere, Stream::empty, Unresolved.NONE);
   }
@@ -48,7 +48,7 @@ final class Names {
     return isThere.test(name);
   }
 
-  /** Returns who is meant, as the name is written there; null when there is none. */
+  /** Returns the matching name in its own spelling, or null. */
   @Nullable String find(String name) {
     if (isThere.test(name)) {
       return name;
@@ -72,10 +72,10 @@ final class Names {
     return meant;
   }
 
-  /** Returns the same, where {@link IllegalArgumentException} tells that there is none. */
+  /** Resolves a name, or throws {@link IllegalArgumentException}. */
   String existing(String name) {
     if (!isThere.test(name) && unresolved.takes(name)) {
-      return name; // Not somebody whose name differs in case only.
+      return name; // Do not fall back to a case-insensitive match.
     }
     String found = find(name);
     if (found == null) {

@@ -51,7 +51,7 @@ final class OAuthDocument {
 
   private OAuthDocument() {}
 
-  /** Reads what a realm says; null when it says nothing. */
+  /** Reads a realm's OAuth settings; null if it has none. */
   static @Nullable OAuth read(RealmDeclaration keys, Location realm) {
     Boolean close = keys.oauth2CloseOnExpiry();
     if (!realm.has(ISSUERS) && close == null) {
@@ -125,7 +125,7 @@ final class OAuthDocument {
     return scopes;
   }
 
-  /** One without a value would not be required. */
+  /** Reports a claim without a value, which would otherwise be ignored. */
   private static Map<String, Object> requiredClaims(Map<String, Object> claims, Location section) {
     if (section.child(REQUIRED).children().size() > claims.size()) {
       section.report(

@@ -17,13 +17,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads documents of single objects of a realm that is there: the arguments of administration. The
- * names of users and groups must be of that realm.
+ * Reads single objects for an existing realm, from the arguments of administration procedures. User
+ * and group names must belong to that realm.
  *
- * <p>An update is a document of what shall change: it is laid over the form of the present object.
+ * <p>An update has only the changed keys, which are merged into the object's present form.
  *
- * <p>All methods throw {@link DocumentException} with everything that is wrong; keys that mean
- * nothing are wrong, too.
+ * <p>All methods throw {@link DocumentException} with all errors. Unknown keys are errors too.
  */
 public final class ObjectDocuments {
 
@@ -32,10 +31,10 @@ public final class ObjectDocuments {
   private final Consumer<DocumentProblem> remarks;
 
   /**
-   * Makes a reader for the objects of a realm.
+   * Creates a reader for the objects of a realm.
    *
-   * @param maker makes stored forms of passwords in clear
-   * @param remarks gets what people should be told, though nothing is wrong
+   * @param maker hashes plain passwords
+   * @param remarks gets advice about valid documents
    */
   public ObjectDocuments(Realm realm, PasswordMaker maker, Consumer<DocumentProblem> remarks) {
     this.realm = realm;
@@ -48,7 +47,7 @@ public final class ObjectDocuments {
     return user(document, groups());
   }
 
-  /** Reads what shall change of a user; the name cannot, and a group that is gone may stay. */
+  /** Reads an update of a user. The name cannot change, and a deleted group may stay. */
   public User user(User present, Map<String, ?> changes) {
     return changing(changes)
         .user(
@@ -68,13 +67,13 @@ public final class ObjectDocuments {
     return read(document, RealmReading::group);
   }
 
-  /** Reads what shall change of a group; its name cannot. */
+  /** Reads an update of a group. The name cannot change. */
   public Group group(Group present, Map<String, ?> changes) {
     return changing(changes)
         .group(ObjectForms.changed(ObjectForms.group(present), changes, "name"));
   }
 
-  /** Returns the same, with remarks on what is new only. */
+  /** Returns a reader that reports remarks only for the changed keys. */
   private ObjectDocuments changing(Map<String, ?> changes) {
     return new ObjectDocuments(
         realm,
@@ -91,7 +90,7 @@ public final class ObjectDocuments {
     return read(document, section -> GrantDocument.read(section, names(), realm.compatibility()));
   }
 
-  /** Reads what shall be taken from grants: the same, with any text that is in one of them. */
+  /** Reads grants to revoke. Permissions and URIs of existing grants skip the typo checks. */
   public List<Grant> revoked(Map<String, ?> document) {
     return read(
         document,
@@ -116,7 +115,7 @@ public final class ObjectDocuments {
     return sources;
   }
 
-  /** Reads a history; what is not said stays as it is when the realm has it already. */
+  /** Reads a history. If it exists, omitted keys keep their values. */
   public HistorySettings history(Map<String, ?> document) {
     HistorySettings said = read(document, HistoryDocument::readPartial);
     HistorySettings present = realm.definition().histories().find(said.match(), said.uri());

@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the objects of a realm as the documents that {@link RealmDocuments} and {@link
- * ObjectDocuments} read. What has its default is left out; lists are in alphabetical order, so that
- * equal objects make equal documents.
+ * ObjectDocuments} read. Defaults are omitted and lists are sorted, so that equal objects give
+ * equal documents.
  */
 public final class ObjectForms {
 
   private ObjectForms() {}
 
-  /** Returns what is said of a realm itself. */
+  /** Returns a realm's own settings. */
   public static Map<String, Object> definition(RealmDefinition definition) {
     Map<String, Object> form = new LinkedHashMap<>();
     form.put("uri", definition.uri().text());
@@ -78,7 +78,7 @@ public final class ObjectForms {
     return form;
   }
 
-  /** Returns a history with all that is set of it. */
+  /** Returns a history with all its settings. */
   public static Map<String, Object> history(HistorySettings history) {
     return Spelling.export(history);
   }
@@ -91,7 +91,7 @@ public final class ObjectForms {
   /**
    * Returns a history with the changes of an entry.
    *
-   * @param said what the entry means by itself
+   * @param said the entry, parsed on its own
    */
   public static Map<String, Object> changedHistory(
       HistorySettings present,
@@ -99,16 +99,16 @@ public final class ObjectForms {
       Map<String, ? extends @Nullable Object> entry) {
     Map<String, Object> form = new LinkedHashMap<>(history(present));
     if (entry.containsKey("durable") && said.durable() != present.durable()) {
-      form.keySet().removeAll(HistoryDocument.BOUNDS); // Those of memory do not fit a disk.
+      form.keySet().removeAll(HistoryDocument.BOUNDS); // Memory and disk need different limits.
     }
     entry.keySet().forEach(key -> form.remove(key.replace('-', '_')));
     return changed(form, entry, "");
   }
 
   /**
-   * Returns the same for a document of all that a realm has.
+   * Returns a realm's settings for a full export.
    *
-   * @param unresolved the {@linkplain Findings#names names} in it that lead nowhere
+   * @param unresolved its dangling {@linkplain Findings#names names}
    */
   public static Map<String, Object> definition(RealmDefinition definition, Set<String> unresolved) {
     Map<String, Object> form = settings(definition);
@@ -116,12 +116,12 @@ public final class ObjectForms {
     return form;
   }
 
-  /** Returns what is said of limits. */
+  /** Returns the limits that are set. */
   public static Map<String, Object> limits(Quotas limits) {
     return LimitsDocument.write(limits);
   }
 
-  /** Returns a user, with the stored forms of the password or without. */
+  /** Returns a user, with or without its password records. */
   public static Map<String, Object> user(User user, boolean secrets) {
     Map<String, Object> form = user(user);
     if (!secrets) {
@@ -130,7 +130,7 @@ public final class ObjectForms {
     return form;
   }
 
-  /** Returns a user with the stored forms of the password: secret. */
+  /** Returns a user with its password records, which are secret. */
   public static Map<String, Object> user(User user) {
     Map<String, Object> form = new LinkedHashMap<>();
     form.put("username", user.username());
@@ -148,7 +148,6 @@ public final class ObjectForms {
     return form;
   }
 
-  /** Returns a group. */
   public static Map<String, Object> group(Group group) {
     Map<String, Object> form = new LinkedHashMap<>();
     form.put("name", group.name());
@@ -158,7 +157,6 @@ public final class ObjectForms {
     return form;
   }
 
-  /** Returns a grant. */
   public static Map<String, Object> grant(Grant grant) {
     Map<String, Object> form = new LinkedHashMap<>();
     form.put("roles", List.of(grant.role().toString()));
@@ -173,7 +171,6 @@ public final class ObjectForms {
     return form;
   }
 
-  /** Returns a source. */
   public static Map<String, Object> source(Source source) {
     Map<String, Object> form = new LinkedHashMap<>();
     form.put("usernames", List.of(source.username()));
@@ -189,10 +186,10 @@ public final class ObjectForms {
   }
 
   /**
-   * Lays what shall change over a form; null takes a key away.
+   * Merges changes into a form. A null value removes its key.
    *
-   * @param fixed the key that has to stay
-   * @throws DocumentException when it does not
+   * @param fixed the key that must not change
+   * @throws DocumentException if it does
    */
   public static Map<String, Object> changed(
       Map<String, Object> form, Map<String, ? extends @Nullable Object> changes, String fixed) {

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stored forms of passwords as documents: {@code {version, protocol: cra|scram, params, data}}. The
- * versions 1.1 and 1.2 of Bondy's records are read as they are.
+ * Password records as documents: {@code {version, protocol: cra|scram, params, data}}. Bondy's
+ * records of versions 1.1 and 1.2 are read unchanged.
  */
 public final class PasswordDocument {
 
@@ -127,10 +127,7 @@ public final class PasswordDocument {
     return document;
   }
 
-  /**
-   * Reads a password: a text in clear, a named secret, a record, or a list of records of the same
-   * password.
-   */
+  /** Reads a password: a plain string, a named secret, a record, or a list of its records. */
   static List<PasswordRecord> read(
       Location user, String key, List<AuthMethod> methods, PasswordMaker maker) {
     return switch (user.child(key).value()) {
@@ -155,7 +152,7 @@ public final class PasswordDocument {
     };
   }
 
-  /** Returns whether YAML has made something else of a text between brackets or braces. */
+  /** Returns whether YAML has parsed an unquoted password in brackets or braces as a collection. */
   private static boolean isLikeYaml(Object value) {
     return switch (value) {
       case Map<?, ?> map -> map.isEmpty();

@@ -6,17 +6,17 @@ import io.starling.wamp.uri.Uri;
 import java.util.List;
 
 /**
- * Makes the stored forms of a password that a document tells in clear.
+ * Hashes the plain passwords in a document.
  *
  * <p>Threads: called from several at once.
  */
 public interface PasswordMaker {
 
   /**
-   * Makes the stored forms.
+   * Creates a password's records.
    *
-   * @param methods those of the realm, which say what forms are needed
-   * @throws IllegalArgumentException with the reason, when it cannot be a password
+   * @param methods the realm's login methods, which determine the forms
+   * @throws IllegalArgumentException with the reason, if the password is not allowed
    */
   List<PasswordRecord> make(String password, List<AuthMethod> methods);
 
@@ -28,16 +28,12 @@ public interface PasswordMaker {
         "can be a named secret only in a realm's definition; use 'starling apply'");
   }
 
-  /**
-   * Returns a maker of stored forms for one user, who may have some of the same password already.
-   */
+  /** Returns a maker for one user, which can reuse that user's records of the same password. */
   default PasswordMaker of(Uri realm, String username) {
     return this;
   }
 
-  /**
-   * Returns a maker for documents that are only compared: it takes no time, and protects nothing.
-   */
+  /** Returns a fast but insecure maker, for documents that are only compared. */
   default PasswordMaker forComparison() {
     return this;
   }

@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what is wrong and what is doubtful, so that one reading tells everything. */
+/** Collects errors and warnings, so that one pass reports them all. */
 final class Problems {
 
-  /** Each once, though some keys are read more often. */
+  /** Sets, because some keys are read more than once. */
   private final Set<DocumentProblem> errors = new LinkedHashSet<>();
 
   private final Set<DocumentProblem> warnings = new LinkedHashSet<>();
   private final Set<DocumentProblem> remarks = new LinkedHashSet<>();
   private final boolean isStored;
 
-  /** Begins for what somebody has written. */
+  /** Creates a collector for a user's document. */
   Problems() {
     this(false);
   }
@@ -31,7 +31,7 @@ final class Problems {
     this.isStored = isStored;
   }
 
-  /** Begins for what is stored, which has to open even if nobody could write it any more. */
+  /** Creates a collector for stored data, which must load even if it would be refused today. */
   static Problems ofStored() {
     return new Problems(true);
   }
@@ -40,7 +40,6 @@ final class Problems {
     return isStored;
   }
 
-  /** Adds what cannot be read. */
   synchronized void error(String path, String message) {
     errors.add(new DocumentProblem(path, message));
   }

@@ -51,22 +51,22 @@ public final class RealmDocuments {
   /**
    * A realm as it is written.
    *
-   * @param document its keys; {@code uri} is one of them
-   * @param routing the routing settings and the histories, each for a document that has none
+   * @param document its keys, including {@code uri}
+   * @param routing the routing settings and histories to use if the document has none
    */
   public record Document(Map<String, Object> document, RealmSettings routing) {}
 
-  /** Returns the realms, those first that others depend upon. */
+  /** Returns the realms in dependency order. */
   public List<RealmContent> realms() {
     return realms;
   }
 
-  /** Returns what is doubtful: keys and methods that nobody knows. */
+  /** Returns the warnings, such as unknown keys. */
   public List<DocumentProblem> warnings() {
     return problems.warnings();
   }
 
-  /** Returns what people should be told, though nothing is wrong. */
+  /** Returns advice about valid documents. */
   public List<DocumentProblem> remarks() {
     return problems.remarks();
   }
@@ -80,16 +80,16 @@ public final class RealmDocuments {
    * Reads documents. Paths of problems begin with the position of the document, as in {@code
    * [2].users[0].groups[1]}.
    *
-   * @param maker makes stored forms of passwords in clear; called for several users at once
-   * @throws DocumentException with everything that is wrong
+   * @param maker hashes plain passwords; called concurrently for several users
+   * @throws DocumentException with all errors
    */
   public static RealmDocuments read(List<Document> documents, PasswordMaker maker) {
     return readFile(documents, maker).valid();
   }
 
   /**
-   * Reads the document of one realm. It may depend upon realms that are there already, and name
-   * users and groups that the realm has already. Paths of problems begin with its keys.
+   * Reads the document of one realm. It may refer to existing realms, and to the realm's existing
+   * users and groups. Paths of problems begin with its keys.
    *
    * @param stored finds the realms as they are now, including the one that the document replaces
    * @param present finds those that stay when the document is applied
@@ -104,7 +104,7 @@ public final class RealmDocuments {
     return read(List.of(document), _ -> top, stored, present, maker, problems).strict().valid();
   }
 
-  /** Reads documents that were made of stored objects, even if nobody could write them any more. */
+  /** Reads documents built from stored objects, even if they would be refused today. */
   public static RealmDocuments readStored(
       List<Document> documents, Function<Uri, @Nullable Realm> present, PasswordMaker maker) {
     return read(documents, present, present, maker, Problems.ofStored()).valid();
@@ -186,9 +186,7 @@ public final class RealmDocuments {
     return new RealmDocuments(List.copyOf(realms), problems, List.copyOf(mistakes));
   }
 
-  /**
-   * Returns the stored forms of the password in the document of a user, which has none in clear.
-   */
+  /** Returns the password records in a user's document, which must have no plain password. */
   public static List<PasswordRecord> passwords(Map<String, Object> user) {
     Problems problems = new Problems();
     List<PasswordRecord> records =
@@ -229,7 +227,7 @@ public final class RealmDocuments {
   /** A realm that others may depend upon. */
   interface Dependency {
 
-    /** Returns what is said of it; null when that is wrong. */
+    /** Returns its definition; null if that is invalid. */
     @Nullable RealmDefinition definition();
 
     /** Returns the names of its groups. */
@@ -249,7 +247,7 @@ public final class RealmDocuments {
     }
   }
 
-  /** Single sign-on realms before prototypes, which may have one, before the others. */
+  /** Sorts single sign-on realms first, then prototypes, which can use one, then the rest. */
   private static int dependence(RealmContent realm) {
     RealmDefinition definition = realm.definition();
     return definition.ssoRealm() ? 0 : definition.prototype() ? 1 : 2;

@@ -233,13 +233,13 @@ final class RealmReading implements Dependency {
     };
   }
 
-  /** Returns whether the realm has a group already, or inherits it from one that is there. */
+  /** Returns whether the realm already has a group, or inherits it from an existing prototype. */
   private boolean isPresent(String group, @Nullable Dependency prototype) {
     return (before != null && before.effectiveGroup(group) != null)
         || (prototype instanceof Present(Realm realm) && realm.effectiveGroup(group) != null);
   }
 
-  /** Returns those whom the document defines, and those whom the realm has already. */
+  /** Returns the names of the document's users and the realm's existing users. */
   private Names names(Set<String> defined) {
     Realm present = before;
     return present == null
@@ -304,7 +304,7 @@ final class RealmReading implements Dependency {
       List<AuthMethod> methods,
       PasswordMaker maker) {
     List<Location> sections = section.child("users").children();
-    // Each password in clear costs tens of milliseconds.
+    // Hashing a plain password takes tens of milliseconds.
     List<@Nullable User> read = new ArrayList<>();
     IntStream.range(0, sections.size())
         .parallel()

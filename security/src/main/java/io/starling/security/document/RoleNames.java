@@ -62,7 +62,7 @@ record RoleNames(Names users, Names groups, Predicate<Role> isDefined) {
     throw new IllegalArgumentException("no user or group '" + name + "'");
   }
 
-  /** Reads the users that a source speaks of. */
+  /** Reads the users that a source applies to. */
   List<Role> readUsers(Location source, List<String> names) {
     return source.convert("usernames", names, this::user).stream().distinct().toList();
   }

@@ -22,8 +22,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * How a realm routes, as it is stored: with the keys of the configuration, numbers in milliseconds
- * and bytes, and without what is usual.
+ * The stored form of a realm's routing settings. It has the configuration's keys, with numbers in
+ * milliseconds and bytes, and omits defaults.
  */
 public final class RoutingDocument {
 

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads single objects that {@link ObjectForms} wrote. Whether the users and groups that they name
- * are there is not asked: another node may have removed them meanwhile.
+ * Reads single objects that {@link ObjectForms} wrote. References to users and groups are not
+ * checked, because another node may have removed them.
  *
  * <p>All methods throw {@link DocumentException} for what this version does not understand.
  */
@@ -29,16 +29,15 @@ public final class StoredObjects {
   private StoredObjects() {}
 
   /**
-   * Reads what is said of a realm.
+   * Reads a realm's definition.
    *
-   * @param routing what the router has to know, which is not in the form
+   * @param routing the routing settings, which are stored separately
    */
   public static RealmDefinition definition(Map<String, Object> form, RealmSettings routing) {
     return read(
         form, section -> RealmReading.definition(RoutingKeys.bind(section), section, routing));
   }
 
-  /** Reads a user of a realm. */
   public static User user(Uri realm, Map<String, Object> form) {
     return read(
         form,
@@ -53,17 +52,14 @@ public final class StoredObjects {
                 }));
   }
 
-  /** Reads a group. */
   public static Group group(Map<String, Object> form) {
     return read(form, RealmReading::group);
   }
 
-  /** Reads a grant. */
   public static Grant grant(Map<String, Object> form) {
     return read(form, section -> GrantDocument.read(section, ANY, Compatibility.NONE).getFirst());
   }
 
-  /** Reads a source. */
   public static Source source(Map<String, Object> form) {
     return read(form, section -> RealmReading.sources(section, ANY).getFirst());
   }

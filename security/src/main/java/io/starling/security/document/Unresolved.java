@@ -10,18 +10,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names in a document that are taken though they do not lead to what they should. Nodes that were
- * apart can leave them behind, so a document that was made of a realm may have them, and says which
- * they are. Any other name that leads nowhere was misspelt.
+ * The dangling or ambiguous names that a document may use. A network partition can leave such names
+ * in a realm, so an export lists them. Any other dangling name is a typo.
  *
  * <p>Threads: safe for all.
  */
 final class Unresolved {
 
-  /** Where a document says them. */
+  /** The document key that lists them. */
   static final String KEY = "unresolved";
 
-  /** No name. */
   static final Unresolved NONE = new Unresolved(false, Set.of(), Set::of);
 
   private final boolean areAll;
@@ -37,15 +35,15 @@ final class Unresolved {
   }
 
   /**
-   * Returns those that a document says; in a stored one, all.
+   * Returns the names that a document lists. A stored document may use any name.
    *
-   * @param present finds those that the realm has already; asked for a name that leads nowhere only
+   * @param present finds the realm's existing unresolved names; called only for a dangling name
    */
   static Unresolved in(List<String> said, boolean isStored, Supplier<Set<String>> present) {
     return new Unresolved(isStored, new LinkedHashSet<>(said), present);
   }
 
-  /** Returns whether a name that leads nowhere, or to several, is taken. */
+  /** Returns whether a dangling or ambiguous name is accepted, and notes it if so. */
   boolean takes(String name) {
     boolean isTaken = areAll || said.contains(name) || left().contains(name);
     if (isTaken) {
@@ -55,11 +53,11 @@ final class Unresolved {
   }
 
   /**
-   * Refuses the names that somebody has got since the document was made: what it has of them was
-   * never meant for these.
+   * Refuses a listed name that a user or group has taken since the export, because the document's
+   * entries were not meant for the new holder.
    *
-   * @param isUser finds the users who are there and not in the document
-   * @param isGroup the same for groups
+   * @param isUser finds the existing users that are not in the document
+   * @param isGroup finds such groups
    */
   void check(Location realm, Predicate<String> isUser, Predicate<String> isGroup) {
     realm.convert(
@@ -90,7 +88,7 @@ final class Unresolved {
     return left;
   }
 
-  /** Returns those that were taken. */
+  /** Returns the names that were accepted. */
   Set<String> met() {
     return met;
   }

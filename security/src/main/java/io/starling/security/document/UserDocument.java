@@ -45,7 +45,7 @@ final class UserDocument {
 
   private UserDocument() {}
 
-  /** Reads a user; null when it has no name, which was reported. */
+  /** Reads a user; null if it has no valid name, which is reported. */
   static @Nullable User read(
       Location user, Uri realm, Names among, List<AuthMethod> methods, PasswordMaker maker) {
     Keys keys = user.bind(Keys.class);

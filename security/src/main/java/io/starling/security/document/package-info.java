@@ -1,7 +1,6 @@
 /**
- * Realms and their objects as documents: maps, lists, texts, numbers and booleans, in the shape
- * that Bondy gives them. JSON and YAML files, the configuration and arguments of procedures are all
- * read by it.
+ * Realms and their objects as documents in Bondy's format: maps, lists, strings, numbers and
+ * booleans. This package reads JSON and YAML files, the configuration and procedure arguments.
  *
  * <p>Start here: {@link io.starling.security.document.RealmDocuments}.
  */

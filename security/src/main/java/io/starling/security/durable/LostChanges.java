@@ -30,7 +30,7 @@ final class LostChanges {
   private static final String PASSWORD = "the password";
   private static final Duration TOLD = Duration.ofDays(7);
 
-  /** The limit per commit. So many notes also reveal a larger loss. */
+  /** The limit per commit, which is enough to reveal a larger loss. */
   private static final int NOTES_MAX = 1_000;
 
   private LostChanges() {}

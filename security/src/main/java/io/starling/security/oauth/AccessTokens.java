@@ -20,17 +20,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies tokens that clients log in with by OAuth 2: those of a realm's own, and those of the
- * issuers that it trusts.
+ * Verifies OAuth 2 login tokens from a realm itself and from its trusted issuers.
  *
- * <p>Threads: safe for all; may wait, so not on event loops.
+ * <p>Threads: safe for all; may block, so not on event loops.
  */
 public final class AccessTokens {
 
-  /** What a realm's own tokens have as type (RFC 9068). */
+  /** The {@code typ} of a realm's own tokens (RFC 9068). */
   public static final String TYPE = "at+jwt";
 
-  /** The group of clients, which ask for tokens. */
+  /** The group of the OAuth clients that may request tokens. */
   public static final String CLIENTS = "api_clients";
 
   /** The claim with the only groups that a realm's own token has. Without it, it has them all. */
@@ -44,10 +43,10 @@ public final class AccessTokens {
   private final ClientRevocations clients;
 
   /**
-   * Makes one.
+   * Creates a verifier.
    *
-   * @param keys what realms have signed with
-   * @param revoked which of the realms' own tokens have ended early
+   * @param keys the realms' signing keys
+   * @param revoked the revocations of the realms' own tokens
    */
   public AccessTokens(
       TokenVerifier verifier,
@@ -64,14 +63,14 @@ public final class AccessTokens {
   }
 
   /**
-   * Whom a token speaks of.
+   * The identity in a verified token.
    *
    * @param authid the name of the user
    * @param groups groups of the realm that an issuer puts the user in, or the {@link #ROLES} of a
    *     realm's own token
-   * @param credential what tells this token from others
+   * @param credential identifies the token
    * @param expires when a session with this token expires
-   * @param own the same of a realm's own token; null for those of issuers
+   * @param own identifies a realm's own token; null for an external issuer's
    * @param hasGroupOverage see {@link ClaimRules#hasGroupOverage}
    */
   public record Bearer(
@@ -85,7 +84,7 @@ public final class AccessTokens {
   /**
    * Verifies a token for a realm.
    *
-   * @throws TokenException with the reason when it is not good there
+   * @throws TokenException with the reason if it is not valid there
    */
   public Bearer verify(Realm realm, String text) throws TokenException {
     return verify(new Source(realm, true), text);
@@ -105,10 +104,10 @@ public final class AccessTokens {
   }
 
   /**
-   * Does something if a token has not been revoked since it was verified; who revokes it waits
-   * until that is done.
+   * Runs a task unless a token was revoked after its verification. A concurrent revocation waits
+   * for the task.
    *
-   * @return whether it was done
+   * @return whether it ran
    */
   public boolean whileGood(Uri realm, Bearer bearer, Runnable work) {
     OwnToken own = bearer.own();
@@ -179,7 +178,7 @@ public final class AccessTokens {
     private final boolean mayWait;
     private boolean lacksKeys;
 
-    /** Who has no such key, as far as is known. */
+    /** The issuer whose key was not found, or null. */
     private @Nullable OAuthIssuer keyless;
 
     Source(Realm realm, boolean mayWait) {
@@ -198,7 +197,7 @@ public final class AccessTokens {
 
     @Override
     public boolean acceptsType(@Nullable String type) {
-      // Explicit types are for something else: RFC 8725, section 3.11.
+      // Other explicit types mark other kinds of token: RFC 8725, section 3.11.
       return type == null || Set.of("jwt", TYPE).contains(type.toLowerCase(Locale.ROOT));
     }
 

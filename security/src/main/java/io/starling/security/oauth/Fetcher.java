@@ -8,7 +8,7 @@ import java.time.Duration;
 @FunctionalInterface
 public interface Fetcher {
 
-  /** For a router without an HTTP client, which can use only keys that are written down. */
+  /** For a router without an HTTP client, which can use only inline keys. */
   Fetcher NONE =
       _ -> {
         throw new IOException("this router cannot fetch keys");

@@ -19,9 +19,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of other issuers: those that are written down, and those that are fetched.
+ * The inline and fetched keys of external issuers.
  *
- * <p>Threads: safe for all; may wait, so not on event loops.
+ * <p>Threads: safe for all; may block, so not on event loops.
  */
 public final class Issuers {
 
@@ -41,7 +41,7 @@ public final class Issuers {
   private final Cache<String, List<VerifyingKey>> written =
       cache(keys -> HeapSize.ofGraph(keys, CACHE_BYTES));
 
-  /** Creates issuers whose keys must be written down, because nothing can be fetched. */
+  /** Creates issuers that can use only inline keys. */
   public Issuers(OAuthSettings settings) {
     this(settings, Fetcher.NONE);
   }
@@ -63,12 +63,11 @@ public final class Issuers {
         .build();
   }
 
-  /** Returns the settings. */
   public OAuthSettings settings() {
     return settings;
   }
 
-  /** Returns what is wrong with issuers whose keys cannot be fetched now, by their names. */
+  /** Returns a message for each issuer whose keys cannot be fetched, by issuer name. */
   public Map<String, String> away() {
     Map<String, String> away = new TreeMap<>();
     for (RemoteKeys keys : remote.asMap().values()) {
@@ -96,10 +95,10 @@ public final class Issuers {
   }
 
   /**
-   * Returns whether an issuer may have a key that is not known here: its keys were never fetched,
-   * or before the token was issued.
+   * Returns whether an issuer may have an unknown key, because its keys were never fetched, or were
+   * fetched before the token was issued.
    *
-   * @param age of the token; null when it does not say that
+   * @param age of the token; null if unknown
    */
   public boolean mayHaveNewerKeys(OAuthIssuer issuer, @Nullable Duration age) {
     @Nullable Object key =
@@ -165,7 +164,7 @@ public final class Issuers {
     }
   }
 
-  /** Returns where an issuer's metadata say that its keys are (OpenID Connect Discovery 1.0). */
+  /** Returns the key set URL from an issuer's metadata (OpenID Connect Discovery 1.0). */
   private URI discover(String issuer) throws IOException {
     try {
       String base = issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer;

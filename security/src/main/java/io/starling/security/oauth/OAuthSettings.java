@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The section {@code security.oauth2}: how the keys of issuers are fetched.
  *
- * @param trust null for those whom Java trusts
+ * @param trust null for Java's default authorities
  */
 public record OAuthSettings(
     @Key(
@@ -58,6 +58,5 @@ public record OAuthSettings(
                     + " logins queue.")
         int attempts) {
 
-  /** The defaults. */
   public static final OAuthSettings DEFAULT = Schema.defaults(OAuthSettings.class);
 }

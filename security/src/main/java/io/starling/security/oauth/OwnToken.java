@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
  * An access token that a realm has issued itself.
  *
  * @param keyId the key that it is signed with
- * @param id its name; what stands before a dot in it is that of the login that it came of
+ * @param id its {@code jti}; the part before a dot is the id of its login
  */
 public record OwnToken(String keyId, String id) {
 
-  /** Returns that which a session was opened with, or null. */
+  /** Returns the token that a session has logged in with, or null. */
   public static @Nullable OwnToken of(Principal who) {
     return of(who.authmethod(), who.credential());
   }
 
-  /** Returns the same by what a session remembers. */
+  /** Parses a session's credential, or returns null. */
   public static @Nullable OwnToken of(String authmethod, @Nullable String credential) {
     int space = credential == null ? -1 : credential.indexOf(' ');
     return credential == null || space < 0 || !authmethod.equals(AuthMethod.OAUTH2.wireName())
@@ -30,7 +30,7 @@ public record OwnToken(String keyId, String id) {
     return RevokedTokens.login(id);
   }
 
-  /** Returns what a session remembers of it. */
+  /** Returns the credential that its sessions keep. */
   String credential() {
     return keyId + " " + id;
   }

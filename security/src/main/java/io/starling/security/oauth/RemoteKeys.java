@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The public keys at an address, as they were when they were fetched last. They are fetched when
- * they are old or a key is not among them, but not more often than now and then, whatever clients
- * present, and less often while that fails. If they cannot be had, the old ones go on for a while.
+ * Caches the public keys at a URL. They are fetched again when they are old or a key is missing.
+ * Fetches are rate-limited, whatever clients send, and back off after failures. While fetching
+ * fails, the old keys stay in use for a limited time.
  *
  * <p>Threads: safe for all; one fetches while others wait.
  */
@@ -25,7 +25,7 @@ final class RemoteKeys {
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteKeys.class);
 
-  /** The longest pause after failures that the issuer has not wished for: logins may wait. */
+  /** The longest backoff, unless the issuer asks for more, because logins may be waiting. */
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
   /** Fetches the text of a key set. */
@@ -67,7 +67,6 @@ final class RemoteKeys {
     return HeapSize.of(issuer) + HeapSize.of(failure) + (present == null ? 0 : present.bytes);
   }
 
-  /** Returns whose keys they are. */
   String issuer() {
     return issuer;
   }
@@ -85,23 +84,23 @@ final class RemoteKeys {
     return key;
   }
 
-  /** Returns whether {@link #find} answers without waiting, be it that there is no such key. */
+  /** Returns whether {@link #find} returns without blocking, even if with null. */
   boolean isAtHand(@Nullable String id, String algorithm) {
     boolean isKnown = isYounger(known, settings.refresh()) && among(id, algorithm) != null;
     return isKnown || !(mayTry() || fetching.isLocked());
   }
 
   /**
-   * Returns whether there are none, or they were fetched longer ago than this.
+   * Returns whether there are no usable keys, or they were fetched more than {@code age} ago.
    *
-   * @param age null for ever
+   * @param age null for infinite
    */
   boolean areOlderThan(@Nullable Duration age) {
     Known present = known;
     return !isYounger(present, settings.keep()) || (age != null && !isYounger(present, age));
   }
 
-  /** Returns why they could not be fetched lately; null when they could, or nobody needed them. */
+  /** Returns why the last fetch failed; null if it succeeded or was not recent. */
   @Nullable String failure() {
     Long tried = triedAt;
     boolean isRecent = tried != null && nanoTime.getAsLong() - tried < settings.refresh().toNanos();
@@ -119,7 +118,7 @@ final class RemoteKeys {
     return present != null && nanoTime.getAsLong() - present.at() < than.toNanos();
   }
 
-  @SuppressWarnings("ReferenceEquality") // Keys that were fetched anew are another object.
+  @SuppressWarnings("ReferenceEquality") // Each fetch creates a new object.
   private void fetch() {
     Known before = known;
     Duration unasked = Duration.ZERO;

@@ -19,10 +19,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Access tokens of realms that were revoked before they have ended. A token whose id has a dot is
- * one of a login: it ends with that one, which is what stands before the dot.
+ * The realms' revoked access tokens. If a token's id has a dot, the part before it is the id of its
+ * login, and revoking that login also revokes the token.
  *
- * <p>Threads: safe for all; what revokes waits for the {@link SecretStore}.
+ * <p>Threads: safe for all; revoking waits for the {@link SecretStore}.
  */
 public final class RevokedTokens {
 
@@ -30,11 +30,11 @@ public final class RevokedTokens {
 
   private record Name(Uri realm, String id) {}
 
-  /** Is told which tokens of a realm are not good any more. It must not wait. */
+  /** Receives the tokens of a realm that become invalid. It must not block. */
   @FunctionalInterface
   public interface Listener {
 
-    /** Some have come to an end, whether anybody has logged in with them or not. */
+    /** Called whether or not the tokens have sessions. */
     void ended(Uri realm, Predicate<OwnToken> which);
   }
 
@@ -45,13 +45,13 @@ public final class RevokedTokens {
   private final List<BiConsumer<SecretStore.Entry, SecretStore.Writing>> consequences =
       new CopyOnWriteArrayList<>();
 
-  /** Logins with tokens read; who ends tokens writes, so that no login is in the middle then. */
+  /** Logins take the read lock, so that a revocation never overlaps a login. */
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
-  /** Until when each would have been good. */
+  /** The original expiry time of each. */
   private final Map<Name, Instant> revoked = new ConcurrentHashMap<>();
 
-  /** Follows what is revoked here and on other nodes. */
+  /** Follows the revocations of all nodes. */
   public RevokedTokens(SecretStore secrets, Clock clock) {
     this.secrets = secrets;
     this.clock = clock;
@@ -81,12 +81,12 @@ public final class RevokedTokens {
     return dot > 0 ? id.substring(0, dot) : id;
   }
 
-  /** Ends tokens with the key that has signed them. */
+  /** Ends tokens when their signing key is revoked. */
   public void follow(RealmKeys keys) {
     keys.onRevoked((realm, keyId) -> tell(realm, token -> token.keyId().equals(keyId)));
   }
 
-  /** Tells what ends from now on. */
+  /** Reports the tokens that end from now on. */
   public void onEnded(Listener listener) {
     listeners.add(listener);
   }
@@ -102,7 +102,7 @@ public final class RevokedTokens {
   }
 
   void tell(Uri realm, Predicate<OwnToken> which) {
-    lock.writeLock().lock(); // Whoever was let in just before has a session then.
+    lock.writeLock().lock(); // Waits until concurrent logins have their sessions.
     try {
       listeners.forEach(listener -> listener.ended(realm, which));
     } finally {
@@ -110,7 +110,7 @@ public final class RevokedTokens {
     }
   }
 
-  /** Does something if a condition holds, while no token ends; returns whether it did. */
+  /** Runs a task under the read lock if a condition holds. Returns whether it ran. */
   boolean whileUnchanged(BooleanSupplier condition, Runnable work) {
     lock.readLock().lock();
     try {
@@ -142,7 +142,7 @@ public final class RevokedTokens {
   /**
    * Revokes a token or a login.
    *
-   * @param expires when all of it has ended by itself
+   * @param expires when all affected tokens have expired
    */
   public void revoke(Uri realm, String id, Instant expires) {
     secrets.change(
@@ -152,7 +152,7 @@ public final class RevokedTokens {
         });
   }
 
-  /** The same as a part of a change. */
+  /** Revokes a token or a login as part of a change. */
   public void revoke(SecretStore.Writing writing, Uri realm, String id, Instant expires) {
     if (expires.isAfter(clock.instant())) {
       SecretStore.Entry entry = new SecretStore.Entry(realm, KIND, id, expires.toString(), expires);

@@ -1,10 +1,10 @@
 /**
- * Tokens of other issuers: who accepts them, and where their keys come from.
+ * OAuth 2 access tokens: their verification and revocation, and the issuers' keys.
  *
  * <p>Start here: {@link io.starling.security.oauth.Issuers}.
  *
- * <p>Threads: safe for all. Keys are fetched on the thread that needs them: it may wait, so it is
- * never an event loop.
+ * <p>Threads: safe for all. Keys are fetched on the calling thread, which must not be an event
+ * loop.
  */
 @NullMarked
 package io.starling.security.oauth;

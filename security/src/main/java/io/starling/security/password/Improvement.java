@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Better stored forms of passwords that are there already: of those that cost less to guess than
- * new ones would, and of those that a method of the realm lacks. A form that is there is never
- * given up, since another realm may need it, and never made weaker.
+ * Upgrades a password's records. It replaces those that are cheaper to crack than new ones, and
+ * adds those that the realm's methods lack. It never weakens a record, and never drops one, because
+ * another realm may need it.
  *
  * <p>Threads: safe for all; {@link #of} takes as long as {@link Passwords}.
  */
@@ -24,13 +24,12 @@ public final class Improvement {
   private final PasswordSettings settings;
   private final Passwords passwords;
 
-  /** Makes forms as the settings say. */
   public Improvement(PasswordSettings settings) {
     this.settings = settings;
     this.passwords = new Passwords(settings);
   }
 
-  /** Returns whether stored forms could be better. */
+  /** Returns whether records need an upgrade. */
   public boolean isNeeded(List<PasswordRecord> stored, List<AuthMethod> methods) {
     Set<Form> wanted = Passwords.formsFor(methods);
     return stored.stream()
@@ -48,7 +47,7 @@ public final class Improvement {
         || isWeaker(record.kdf(), settings.cost(Form.of(record)));
   }
 
-  /** Returns whether one costs less than another in some way, and more in none. */
+  /** Returns whether {@code one} costs less in some respect, and more in none. */
   private static boolean isWeaker(Kdf one, Kdf other) {
     return switch (one) {
       case Kdf.Pbkdf2(int iterations) ->
@@ -62,12 +61,12 @@ public final class Improvement {
   }
 
   /**
-   * Makes better forms.
+   * Upgrades records.
    *
-   * @param password the right one
-   * @param stored its forms
-   * @param methods what a realm's clients may use
-   * @return those of {@code stored} that are good, and new ones for the others
+   * @param password the verified password
+   * @param stored its records
+   * @param methods the realm's login methods
+   * @return the adequate records of {@code stored}, and new ones for the rest
    */
   public List<PasswordRecord> of(
       String password, List<PasswordRecord> stored, List<AuthMethod> methods) {
@@ -84,7 +83,7 @@ public final class Improvement {
     return improved;
   }
 
-  /** Empty for a password that the form's rules do not allow: it cannot have been used with it. */
+  /** Empty if the form forbids the password's characters, so that it could never be used. */
   private Optional<PasswordRecord> made(String password, Form form) {
     try {
       return Optional.of(passwords.make(password, form));

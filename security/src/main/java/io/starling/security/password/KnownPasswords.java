@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Makes stored forms of passwords, but for a password that a user has already: then the stored
- * forms are taken. Salts are random, so that new forms would look like another password.
+ * Reuses a user's records if they match the password, and hashes it otherwise. Salts are random, so
+ * new records would look like a password change.
  *
  * <p>Threads: as the maker.
  *
- * @param known the stored forms that a user of a realm has, maybe none
- * @param maker makes the others
+ * @param known returns the records of a realm's user, which may be empty
+ * @param maker hashes new passwords
  */
 public record KnownPasswords(
     BiFunction<Uri, String, List<PasswordRecord>> known, PasswordMaker maker)

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers the stored forms that it has made. So a document can be read before a change begins,
- * and again in the change, which others wait for, without taking long there.
+ * Caches the records that it creates. A document can then be hashed before a change begins, and
+ * parsed again quickly inside the change, which blocks others.
  *
- * <p>Threads: as the maker. It has passwords in clear: not to be kept for longer than one call.
+ * <p>Threads: as the maker. It holds plain passwords, so keep it for one call only.
  */
 public final class MadePasswords implements PasswordMaker {
 
@@ -28,7 +28,6 @@ public final class MadePasswords implements PasswordMaker {
     }
   }
 
-  /** Remembers nothing yet. */
   public MadePasswords(PasswordMaker maker) {
     this.maker = maker;
   }

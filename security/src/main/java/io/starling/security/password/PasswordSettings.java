@@ -5,7 +5,7 @@ import io.starling.settings.Key;
 import io.starling.settings.Schema;
 
 /**
- * How stored forms of new passwords are made.
+ * How new passwords are hashed.
  *
  * @param argonMemory bytes
  * @param lengthMin characters
@@ -38,13 +38,12 @@ public record PasswordSettings(
             doc = "Minimum length of a password in the configuration, in characters.")
         int lengthMin) {
 
-  /** The most characters of a new password. */
+  /** The maximum length of a new password, in characters. */
   static final int LENGTH_MAX = 254;
 
   /** The least that Argon2id needs, in bytes. */
   private static final int MEMORY_MIN = 8 << 10;
 
-  /** The defaults. */
   public static final PasswordSettings DEFAULT = Schema.defaults(PasswordSettings.class);
 
   /** Functions that derive keys from passwords. */
@@ -55,13 +54,12 @@ public record PasswordSettings(
     PBKDF2
   }
 
-  /** Returns the same settings with PBKDF2 for all methods that know it. */
+  /** Returns a copy with PBKDF2 for all methods that support it. */
   public PasswordSettings withPbkdf2(int iterations) {
     return new PasswordSettings(
         iterations, ScramKdf.PBKDF2, argonIterations, argonMemory, lengthMin);
   }
 
-  /** Returns the same settings with another shortest password. */
   public PasswordSettings withLengthMin(int characters) {
     return new PasswordSettings(
         pbkdfIterations, scramKdf, argonIterations, argonMemory, characters);
@@ -94,7 +92,7 @@ public record PasswordSettings(
     return new PasswordSettings(1, ScramKdf.PBKDF2, 1, MEMORY_MIN, lengthMin);
   }
 
-  /** Returns the cost of the form that Autobahn's {@code scram} needs: it knows one function. */
+  /** Returns the cost for Autobahn's {@code scram}, which supports only Argon2id. */
   Kdf.Argon2id autobahnScram() {
     return new Kdf.Argon2id(argonIterations, (int) (argonMemory >> 10));
   }

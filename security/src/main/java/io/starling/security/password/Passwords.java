@@ -25,8 +25,8 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * Makes stored forms of passwords, and verifies passwords against them. Each takes tens of
- * milliseconds and, with Argon2id, megabytes: never on an event loop.
+ * Hashes and verifies passwords. Each operation takes tens of milliseconds and, with Argon2id,
+ * megabytes: never on an event loop.
  *
  * <p>Threads: safe for all.
  */
@@ -38,7 +38,7 @@ public final class Passwords implements PasswordMaker {
 
   private final PasswordSettings settings;
 
-  /** The stored forms that can be made, the cheapest to verify a password against first. */
+  /** The kinds of password record, the cheapest to verify first. */
   public enum Form {
     /** What {@code wampcra} needs. */
     CRA,
@@ -57,15 +57,14 @@ public final class Passwords implements PasswordMaker {
     }
   }
 
-  /** Makes forms as the settings say. */
   public Passwords(PasswordSettings settings) {
     this.settings = settings;
   }
 
   /**
-   * Refuses what cannot be a new password.
+   * Validates a new password.
    *
-   * @throws IllegalArgumentException with the reason, which does not show it
+   * @throws IllegalArgumentException with a reason that does not contain the password
    */
   public void check(String password) {
     int length = password.codePointCount(0, password.length());
@@ -82,7 +81,7 @@ public final class Passwords implements PasswordMaker {
   }
 
   /**
-   * Makes stored forms with new salts. A device secret gets only its fast hash.
+   * Creates records with new salts. A device secret gets only its fast hash.
    *
    * @throws IllegalArgumentException as {@link #check}
    */
@@ -97,9 +96,9 @@ public final class Passwords implements PasswordMaker {
   }
 
   /**
-   * Makes one stored form with a new salt.
+   * Creates one record with a new salt.
    *
-   * @throws IllegalArgumentException when the password has characters that the form does not allow
+   * @throws IllegalArgumentException if the password has characters that the form does not allow
    */
   public PasswordRecord make(String password, Form form) {
     byte[] salt = RandomBytes.of(SALT_BYTES);
@@ -110,9 +109,7 @@ public final class Passwords implements PasswordMaker {
     };
   }
 
-  /**
-   * Makes the forms that a realm's methods need: that for {@code wampcra} also when none needs any.
-   */
+  /** Creates the records that a realm's methods need, or else one for {@code wampcra}. */
   @Override
   public List<PasswordRecord> make(String password, List<AuthMethod> methods) {
     return makeForms(password, List.copyOf(formsFor(methods)));
@@ -138,24 +135,24 @@ public final class Passwords implements PasswordMaker {
     return forms;
   }
 
-  /** Returns whether stored forms are those that {@link #make} makes for the methods. */
+  /** Returns whether records have exactly the forms that {@link #make} creates for the methods. */
   public static boolean areFor(List<AuthMethod> methods, List<PasswordRecord> records) {
     return records.stream().map(Form::of).collect(Collectors.toSet()).equals(formsFor(methods));
   }
 
-  /** Returns whether a password is that of some stored forms: examines the one that is cheapest. */
+  /** Verifies a password against the cheapest of its records. */
   public static boolean verify(String password, List<PasswordRecord> records) {
     return cheapest(records).map(record -> verify(password, record)).orElse(false);
   }
 
-  /** Returns the stored form that a password is verified against. */
+  /** Returns the record that is cheapest to verify. */
   public static Optional<PasswordRecord> cheapest(List<PasswordRecord> records) {
     return records.stream()
         .filter(record -> !record.isPlainSecret())
         .min(Comparator.comparing(Form::of));
   }
 
-  /** Returns the form for {@code wampcra}; the salt is a text. */
+  /** Returns the record for {@code wampcra}, whose salt is a string. */
   static PasswordRecord.Cra cra(String password, Kdf.Pbkdf2 kdf, String salt) {
     byte[] key = derive(password, salt.getBytes(UTF_8), kdf, CRA_KEY_BYTES);
     return new PasswordRecord.Cra(kdf, CRA_KEY_BYTES, salt, BASE64.encodeToString(key));
@@ -171,7 +168,7 @@ public final class Passwords implements PasswordMaker {
         BASE64.encodeToString(Scram.serverKey(salted)));
   }
 
-  /** Returns the form for Autobahn's {@code scram}, which does not prepare the password. */
+  /** Returns the record for Autobahn's {@code scram}, which does not apply SASLprep. */
   static PasswordRecord.AutobahnScram autobahnScram(
       String password, Kdf.Argon2id kdf, byte[] salt) {
     byte[] salted = autobahnSalted(password, salt, kdf);
@@ -186,7 +183,7 @@ public final class Passwords implements PasswordMaker {
     return BASE64.withoutPadding().encode(argon2id(password, salt, kdf, Scram.KEY_BYTES));
   }
 
-  /** Whether a password is that of a stored form; takes as long for a wrong one. */
+  /** Verifies a password against a record. A wrong password takes as long as the right one. */
   public static boolean verify(String password, PasswordRecord record) {
     return switch (record) {
       case PasswordRecord.Cra cra when cra.isPlainSecret() -> false;
@@ -215,7 +212,7 @@ public final class Passwords implements PasswordMaker {
     };
   }
 
-  /** What cannot be prepared is no password; deriving from it takes its time all the same. */
+  /** A password that SASLprep rejects is wrong, but is still hashed to keep the timing equal. */
   private static String prepared(String password) {
     try {
       return SaslPrep.prepare(password);

@@ -1,5 +1,5 @@
 /**
- * Passwords: making their stored forms, verifying against them, and the threads that do it.
+ * Password hashing and verification.
  *
  * <p>Start here: {@link io.starling.security.password.Passwords}.
  */

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Encrypts the keys of journals with those of the store.
+ * Encrypts journal keys with the store's keys.
  *
  * <p>Threads: safe for all.
  */
@@ -17,7 +17,7 @@ public final class JournalSealing implements JournalKeys {
   private final KeyRing keys;
   private final SealingCodec codec;
 
-  /** Makes it; without keys, new journals are in clear, and others cannot be read. */
+  /** With an empty key ring, new journals are plaintext and encrypted ones are unreadable. */
   public JournalSealing(KeyRing keys) {
     this.keys = keys;
     this.codec = new SealingCodec(keys);

@@ -13,8 +13,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys that values on disk are encrypted with: the first encrypts, all of them decrypt. So a new
- * key is put in front of the old ones, which stay until nothing needs them any more.
+ * The keys for encryption at rest. The first one encrypts, and all of them decrypt. To rotate, put
+ * a new key first, and keep the old ones until nothing needs them.
  *
  * <p>Threads: immutable. Never shows a key in {@code toString}.
  */
@@ -41,10 +41,10 @@ public final class KeyRing {
   }
 
   /**
-   * Reads keys: on each line the Base64 of 32 random bytes. Empty lines and those that begin with
-   * {@code #} mean nothing.
+   * Parses one key per line, each 32 random bytes in Base64. Empty lines and lines that start with
+   * {@code #} are ignored.
    *
-   * @throws IllegalArgumentException with the line that is wrong, without showing it
+   * @throws IllegalArgumentException with the number of the invalid line, but not its content
    */
   public static KeyRing parse(String text) {
     List<byte[]> secrets = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class KeyRing {
     return secret;
   }
 
-  /** Returns what names a key without telling it: the beginning of its SHA-256. */
+  /** Returns a key's public id: the first bytes of its SHA-256. */
   private static int idOf(byte[] secret) {
     byte[] hash = Hashes.sha256().digest(secret);
     return ByteBuffer.wrap(hash).getInt();
@@ -86,7 +86,7 @@ public final class KeyRing {
     return ids.isEmpty();
   }
 
-  /** Returns the name of the key that encrypts; empty without keys. */
+  /** Returns the id of the key that encrypts; empty without keys. */
   public String currentId() {
     return isEmpty() ? "" : HexFormat.of().toHexDigits(ids.getFirst());
   }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has all values of a store encrypted with the present key. */
+/** Re-encrypts all values of a store with the current key. */
 public final class Resealing {
   private static final Logger LOG = LoggerFactory.getLogger(Resealing.class);
 
@@ -20,8 +20,8 @@ public final class Resealing {
   private Resealing() {}
 
   /**
-   * Writes all anew when it was written with another key or with none: two checkpoints, since the
-   * last but one is kept, too. Waits for the disk.
+   * Rewrites the store if it was written with another key, or none. This takes two checkpoints,
+   * because the store also keeps the previous one. Blocks on the disk.
    */
   public static void run(Store store, KeyRing keys) {
     Entry last = store.get(SEALED_WITH);

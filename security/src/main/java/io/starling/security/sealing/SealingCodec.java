@@ -16,14 +16,13 @@ import javax.crypto.spec.GCMParameterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the values of a store with AES-256-GCM (NIST SP 800-38D), bound to the entry and field
- * that they belong to: a value that was put in another's place is not decrypted. Names of entries
- * are not encrypted.
+ * Encrypts the values of a store with AES-256-GCM (NIST SP 800-38D). A value is bound to its entry
+ * and field, so it cannot be decrypted in another place. Entry names are not encrypted.
  *
- * <p>Layout: 1, the name of the key (4 bytes), a random nonce (12 bytes), the value with its tag.
- * Values that begin otherwise are in clear, from the time before there was a key; all that is kept
- * are CBOR maps, which never begin with 1. With random nonces a key is good for 2^32 values, and a
- * checkpoint encrypts all anew: rotate the key long before.
+ * <p>Layout: the byte 1, the key id (4 bytes), a random nonce (12 bytes), the value with its tag.
+ * Other values are plaintext from before a key was set; these are CBOR maps, which never begin with
+ * 1. With random nonces a key is safe for 2^32 values, and each checkpoint encrypts all values
+ * again: rotate the key long before.
  *
  * <p>Threads: safe for all.
  */
@@ -36,7 +35,7 @@ public final class SealingCodec implements ValueCodec {
 
   private final KeyRing keys;
 
-  /** Makes a codec; without keys it leaves values in clear, and cannot read others. */
+  /** Creates a codec. Without keys, it writes plaintext and cannot read encrypted values. */
   public SealingCodec(KeyRing keys) {
     this.keys = keys;
   }

@@ -1,5 +1,5 @@
 /**
- * Encryption of what is kept on disk.
+ * Encryption at rest.
  *
  * <p>Start here: {@link io.starling.security.sealing.KeyRing}, {@link
  * io.starling.security.sealing.SealingCodec} for the store, {@link

@@ -46,7 +46,7 @@ public final class RevokedCredentials {
   private static final String KIND = SecretStore.UNARCHIVED + "revocation";
   private static final int RECORDS_PER_CHANGE = 1_000;
 
-  // The starts of the records' names.
+  // The prefixes of the records' names.
   static final String TICKET = "ticket ";
   static final String LOGOUT = "logout ";
   static final String USER = "user ";

@@ -9,21 +9,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a ticket says, without the signature that makes it one: who has this cannot log in with it.
+ * A ticket's claims, without the signature that a login needs.
  *
- * @param id its name, unique
- * @param issuer the realm whose key has signed it: {@code realm}, or that one's single sign-on
- *     realm
+ * @param id unique
+ * @param issuer the realm whose key has signed it: {@code realm}, or its single sign-on realm
  * @param realm the realm that it was issued in
  * @param authid whose ticket it is
  * @param scope where it can be used
- * @param clientId the client that uses it on behalf of the user; null when the user does
- * @param deviceId the device that it is for, as the user has named it, or null
- * @param authmethod how the user had logged in who issued it
- * @param opener the ticket or token that the session was opened with which issued it; null for none
+ * @param clientId the client that uses it on behalf of the user; null if the user does
+ * @param deviceId the user's name for the device that it is for, or null
+ * @param authmethod the login method of the issuing session
+ * @param opener the ticket or token that the issuing session logged in with; null for none
  * @param keyId the key that has signed it
- * @param issued since when it is good, in seconds
- * @param expires until when it is good, in seconds
+ * @param issued the start of its validity, in whole seconds
+ * @param expires the end of its validity, in whole seconds
  * @param roles the only groups that its sessions have; empty for all of the user's groups
  */
 public record Ticket(
@@ -54,7 +53,7 @@ public record Ticket(
         : null;
   }
 
-  /** What only one ticket at a time can be for. */
+  /** A ticket's purpose. A user has at most one ticket for each. */
   record Use(
       Uri realm,
       TicketScope scope,
@@ -63,7 +62,7 @@ public record Ticket(
       Set<String> roles) {}
 
   Use use() {
-    // One of single sign-on is for all realms, whichever it was issued in.
+    // A single sign-on ticket has the same use in every realm.
     return new Use(scope.isSso() ? issuer : realm, scope, clientId, deviceId, roles);
   }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Tickets as claims of a token (RFC 7519), and as text to be kept. */
+/** Converts tickets to JWT claims (RFC 7519), and to and from their stored JSON. */
 final class TicketForm {
 
   static final String KIND = "ticket";

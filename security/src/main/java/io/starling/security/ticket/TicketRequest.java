@@ -7,17 +7,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ticket that a user wishes for.
+ * A user's request for a ticket.
  *
- * @param realm the realm of their session
- * @param authid their name
- * @param authmethod how they have logged in
+ * @param realm the session's realm
+ * @param authid the user's name
+ * @param authmethod the session's login method
  * @param scope where it is to be used
- * @param clientId the client that will use it; null exactly when the scope is for none
+ * @param clientId the client that will use it; null exactly if the scope has no client
  * @param deviceId the device that it is for, or null
- * @param expiryTime how long it is to be good; null for the usual time
- * @param opener the ticket or token that their session was opened with, which takes this one along
- *     when it is revoked; null for none
+ * @param expiryTime its lifetime; null for the default
+ * @param opener the ticket or token that the session logged in with, whose revocation also revokes
+ *     the new ticket; null for none
  * @param roles the only groups that its sessions have; empty for all of the user's groups
  * @param isOpenerLimited whether the session's credential has a role limit
  */
@@ -33,7 +33,7 @@ public record TicketRequest(
     Set<String> roles,
     boolean isOpenerLimited) {
 
-  /** Of a session that was opened with something that lasts, such as a password. */
+  /** Creates a request from a session with a permanent credential, such as a password. */
   public TicketRequest(
       Uri realm,
       String authid,
@@ -45,7 +45,7 @@ public record TicketRequest(
     this(realm, authid, authmethod, scope, clientId, deviceId, expiryTime, null, Set.of(), false);
   }
 
-  /** Checks that a client is named exactly when there is one. */
+  /** Checks that a client is named exactly if the scope needs one. */
   public TicketRequest {
     roles = Copies.ofSet(roles);
     if (scope.isForClient() != (clientId != null)) {

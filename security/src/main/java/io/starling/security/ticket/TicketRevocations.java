@@ -196,7 +196,7 @@ final class TicketRevocations {
         notice == null ? 0 : Long.parseLong(notice.value()), records.generationOf(realm, authid));
   }
 
-  /** Takes what was changed at once. Who gets a ticket and loses others has them replaced. */
+  /** Applies one transaction. Tickets removed while their user gets a new one count as replaced. */
   private void take(List<SecretStore.Kept> together, BiConsumer<Uri, Set<String>> recorder) {
     List<Ticket> gone = new ArrayList<>();
     List<Ticket> come = new ArrayList<>();
@@ -273,7 +273,7 @@ final class TicketRevocations {
         }
       }
       ended.forEach(recorder.andThen(this::closeLines));
-      // Who revokes them takes along those that are known there; others may be issued meanwhile.
+      // The revoking node removes the descendants it knows, but others may be issued concurrently.
       endLater(
           () -> tickets.stream().flatMap(this::issuedBy),
           descendsFrom(tickets.stream().map(Ticket::id).collect(Collectors.toSet())));
@@ -360,7 +360,7 @@ final class TicketRevocations {
         });
   }
 
-  /** Its tickets, however many they are, are not removed one by one: they expire some day. */
+  /** A revoked key's tickets can be many, so they are left in the store to expire. */
   private void keyRevoked(Uri issuer, String keyId) {
     records.addLater(issuer, Stream.of(RevokedCredentials.KEY + keyId), 0);
     tellRevoked(
@@ -388,7 +388,7 @@ final class TicketRevocations {
     endLater(() -> table.all().filter(ticket -> isMarked.test(ticket.id())), _ -> true);
   }
 
-  /** Ends what a client's replaced and expired tickets have left: sessions and descendants. */
+  /** Ends the sessions and descendants of a locked-out client's replaced and expired tickets. */
   private void followClients(Change change) {
     if (change instanceof Change.RealmRemoved(Uri realm)) {
       clients.removeRealm(realm);
@@ -433,7 +433,7 @@ final class TicketRevocations {
     }
   }
 
-  /** Returns the tickets that were issued in the sessions of one. */
+  /** Returns the tickets that were issued in a ticket's sessions. */
   private Stream<Ticket> issuedBy(Ticket ticket) {
     return valid.realmsOf(ticket).stream()
         .flatMap(realm -> Stream.concat(Stream.of(realm), Stream.ofNullable(valid.ssoOf(realm))))
@@ -446,7 +446,7 @@ final class TicketRevocations {
                     || TicketParent.isInLineOf(issued.id(), Set.of(ticket.id())));
   }
 
-  /** Ends tickets without having whoever tells of a revocation wait for that. */
+  /** Ends tickets in the background, so that the reporting thread does not block. */
   private void endLater(Supplier<Stream<Ticket>> which, Predicate<Ticket> loggedOut) {
     Thread.startVirtualThread(
         () -> {
@@ -499,9 +499,7 @@ final class TicketRevocations {
             });
   }
 
-  /**
-   * Removes the tickets of a user in the transaction that removes them, or changes how they log in.
-   */
+  /** Removes a user's tickets in the transaction that locks the user out or changes credentials. */
   private void follow(Change change, SecretStore.Writing writing) {
     if (change instanceof Change.UserChanged user && !isAsTrustworthy(user)) {
       User before = user.before();

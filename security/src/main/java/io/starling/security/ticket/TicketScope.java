@@ -21,7 +21,7 @@ public enum TicketScope {
     return isSso ? SSO : LOCAL;
   }
 
-  /** Returns whether it is good in other realms too. */
+  /** Returns whether it is valid in other realms too. */
   public boolean isSso() {
     return this == SSO || this == CLIENT_SSO;
   }

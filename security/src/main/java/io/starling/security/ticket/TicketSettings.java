@@ -39,10 +39,8 @@ public record TicketSettings(
                     + " the one that expires first.")
         int perUser) {
 
-  /** The defaults. */
   public static final TicketSettings DEFAULT = Schema.defaults(TicketSettings.class);
 
-  /** Refuses what contradicts itself. */
   public TicketSettings {
     authmethods = authmethods == null ? null : List.copyOf(authmethods);
     if (authmethods != null) {
@@ -62,7 +60,7 @@ public record TicketSettings(
     }
   }
 
-  /** Returns whether somebody who has logged in by this method may issue tickets. */
+  /** Returns whether sessions of a login method may issue tickets. */
   public boolean allows(AuthMethod method) {
     return authmethods == null
         ? method != AuthMethod.ANONYMOUS && method != AuthMethod.OAUTH2

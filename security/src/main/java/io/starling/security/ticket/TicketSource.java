@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tickets that are good in a realm: its own, and those of its single sign-on realm. Each is meant
- * for the realm that has signed it.
+ * Accepts the tickets of a realm and of its single sign-on realm. A ticket's audience is the realm
+ * that has signed it.
  */
 record TicketSource(RealmKeys keys, Uri realm, @Nullable Uri sso) implements TokenSource {
 

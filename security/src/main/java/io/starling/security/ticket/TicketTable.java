@@ -14,21 +14,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tickets that are kept, as this node knows them.
+ * This node's index of the stored tickets.
  *
- * <p>Threads: safe for all. Logins read and never wait, but for the moment of a change.
+ * <p>Threads: safe for all. Logins only read, and wait only while a change is applied.
  */
 final class TicketTable {
 
-  /** Logins with tickets read; who revokes writes, so that no login is in the middle then. */
+  /** Logins take the read lock, so that a revocation never overlaps a login. */
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
   private final ConcurrentHashMap<Owner, List<Ticket>> byOwner = new ConcurrentHashMap<>();
 
-  /** By the name of the client, and then by their ids; a client may have many. */
+  /** By client name, and then by ticket id, because a client can have many. */
   private final ConcurrentHashMap<String, Map<String, Ticket>> byClient = new ConcurrentHashMap<>();
 
-  /** A user of the realm that signs. */
+  /** A user of the issuing realm. */
   private record Owner(Uri issuer, String authid) {
     static Owner of(Ticket ticket) {
       return new Owner(ticket.issuer(), ticket.authid());
@@ -40,7 +40,7 @@ final class TicketTable {
     return byOwner.getOrDefault(new Owner(issuer, authid), List.of());
   }
 
-  /** Returns the tickets for a client, whose name others may have in other realms. */
+  /** Returns the tickets for the clients of this name, in all realms. */
   List<Ticket> ofClient(String name) {
     return List.copyOf(byClient.getOrDefault(name, Map.of()).values());
   }
@@ -60,12 +60,12 @@ final class TicketTable {
     return byOwner.values().stream().flatMap(List::stream);
   }
 
-  /** Returns whether two tickets are of the same user and signed by the same realm. */
+  /** Returns whether two tickets have the same user and issuer. */
   static boolean haveOneOwner(Ticket some, Ticket other) {
     return Owner.of(some).equals(Owner.of(other));
   }
 
-  /** Takes tickets away and adds others; returns those that were there and are gone. */
+  /** Removes and adds tickets. Returns the removed ones that were present. */
   List<Ticket> change(Collection<Ticket> gone, Collection<Ticket> come) {
     lock.writeLock().lock();
     try {
@@ -89,7 +89,7 @@ final class TicketTable {
     }
   }
 
-  /** Takes all away that something is true of, and returns them. */
+  /** Removes and returns the matching tickets. */
   List<Ticket> removeIf(Predicate<Ticket> isGone) {
     return change(all().filter(isGone).toList(), List.of());
   }
@@ -113,7 +113,7 @@ final class TicketTable {
     return left.size() < before.size();
   }
 
-  /** Does something if a condition holds, while nothing is changed; returns whether it did. */
+  /** Runs a task under the read lock if a condition holds. Returns whether it ran. */
   boolean whileUnchanged(BooleanSupplier condition, Runnable work) {
     lock.readLock().lock();
     try {

@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tickets of users: signed tokens that are good as long as they are known here. So one that was
- * revoked is of no use from that moment on, and those of a user go with them, and with their
- * password and keys.
+ * Issues, verifies and revokes tickets. A ticket is a signed token that is valid only while it is
+ * stored, so a revocation takes effect at once. A user's tickets end when the user is removed, or
+ * its password or keys change.
  *
- * <p>A user has one ticket for each use (realm, scope, client, device): another takes its place.
- * Tickets of single sign-on are signed with the key of the single sign-on realm, others with that
- * of their realm.
+ * <p>A user has one ticket for each use (realm, scope, client, device, roles), and a new one
+ * replaces it. Single sign-on tickets are signed with the single sign-on realm's key, and others
+ * with their own realm's.
  *
  * <pre>{@code
  * Tickets tickets = new Tickets(directory, keys, verifier, TicketSettings.DEFAULT, keeper, clock);
@@ -35,15 +35,14 @@ import org.jspecify.annotations.Nullable;
  * Ticket ticket = tickets.verify(realm, issued.token());
  * }</pre>
  *
- * <p>Threads: safe for all. What issues or revokes waits for the {@link SecretStore}, logins never
- * do.
+ * <p>Threads: safe for all. Issuing and revoking wait for the {@link SecretStore}; logins never do.
  */
 public final class Tickets {
 
-  /** What tells tickets from other tokens ({@code typ}). */
+  /** The {@code typ} that distinguishes tickets from other tokens. */
   public static final String TYPE = "ticket+jwt";
 
-  /** For how long another node may have issued a ticket that is not known here. */
+  /** The age up to which an unknown ticket may still be replicating from another node. */
   private static final Duration YOUNG = Duration.ofSeconds(10);
 
   private final RealmKeys keys;
@@ -69,7 +68,7 @@ public final class Tickets {
     }
   }
 
-  /** Takes the tickets that are kept, now and whenever they change. */
+  /** Loads the stored tickets, and follows their changes. */
   public Tickets(
       SecurityDirectory directory,
       RealmKeys keys,
@@ -95,17 +94,15 @@ public final class Tickets {
     return keys;
   }
 
-  /** Returns what verifies the signatures of tokens. */
   public TokenVerifier verifier() {
     return verifier;
   }
 
-  /** Returns the settings. */
   public TicketSettings settings() {
     return settings;
   }
 
-  /** Tells which tickets were revoked, here or on another node. It must not wait. */
+  /** Reports tickets that are revoked on any node. The listener must not block. */
   public void onRevoked(Consumer<Ticket> listener) {
     revocations.onRevoked(listener);
   }
@@ -126,10 +123,10 @@ public final class Tickets {
   }
 
   /**
-   * Issues a ticket, in the place of the one that the user has for the same use.
+   * Issues a ticket, which replaces the user's ticket for the same use.
    *
-   * @throws IllegalArgumentException when the user is not there, or the scope is single sign-on and
-   *     the user is not one of a single sign-on realm
+   * @throws IllegalArgumentException if the user does not exist, or the scope is single sign-on and
+   *     the user has no single sign-on realm
    * @throws TicketRefused if the credential of the session does not allow it
    */
   public Issued issue(TicketRequest request) {
@@ -139,7 +136,7 @@ public final class Tickets {
                 writing, request, revocations.idSuffix(request.realm(), request.authid())));
   }
 
-  /** Returns whether a text has the form of a ticket; nothing is verified. */
+  /** Returns whether a string looks like a ticket, without verifying it. */
   public static boolean isTicket(String text) {
     return TokenVerifier.isOfType(text, TYPE);
   }
@@ -147,7 +144,7 @@ public final class Tickets {
   /**
    * Verifies a ticket that is used in a realm.
    *
-   * @throws TokenException with the reason when it is not good there, or not any more
+   * @throws TokenException with the reason if it is not valid there
    */
   public Ticket verify(Uri realm, String token) throws TokenException {
     Token verified = verifier.verify(token, new TicketSource(keys, realm, valid.ssoOf(realm)));
@@ -166,31 +163,31 @@ public final class Tickets {
   }
 
   /**
-   * Does something if a ticket has not been revoked; who revokes it waits until that is done.
+   * Runs a task unless a ticket was revoked. A concurrent revocation waits for the task.
    *
-   * @return whether it was done
+   * @return whether it ran
    */
   public boolean whileGood(Ticket ticket, Runnable work) {
     return table.whileUnchanged(
         () -> valid.find(ticket.issuer(), ticket.authid(), ticket.id()) != null, work);
   }
 
-  /** Returns a ticket of an id that is good in a realm, or null. */
+  /** Finds a ticket by id among those that a realm accepts, or returns null. */
   public @Nullable Ticket find(Uri realm, String id) {
     return valid.find(realm, id);
   }
 
-  /** Returns the tickets of all users that are good in a realm. */
+  /** Returns the tickets of all users that are valid in a realm. */
   public Stream<Ticket> of(Uri realm) {
     return valid.of(realm);
   }
 
-  /** Returns the tickets of a user that are good in a realm, in the order of their issue. */
+  /** Returns a user's tickets that are valid in a realm, oldest first. */
   public List<Ticket> of(Uri realm, String authid) {
     return valid.of(realm, authid);
   }
 
-  /** Revokes a ticket; returns whether it was good. */
+  /** Revokes a ticket; returns whether it was valid. */
   public boolean revoke(Ticket ticket) {
     return revocations.revoke(ticket);
   }
@@ -207,14 +204,12 @@ public final class Tickets {
     of(realm, authid).stream().filter(ticket -> ticket.id().equals(id)).forEach(this::logOut);
   }
 
-  /** Revokes the tickets of a user that are good in a realm; returns how many. */
+  /** Revokes a user's tickets that are valid in a realm; returns how many. */
   public int revokeAll(Uri realm, String authid) {
     return revocations.revokeAll(realm, authid);
   }
 
-  /**
-   * Lets access tokens that are revoked take the tickets along that were issued in their sessions.
-   */
+  /** Makes the revocation of an access token also revoke the tickets issued in its sessions. */
   public void follow(RevokedTokens tokens) {
     revoked.follow(tokens);
     if (settings.allows(AuthMethod.OAUTH2)) {

@@ -81,9 +81,7 @@ final class ValidTickets {
     return ticket != null && isGood(ticket) ? ticket : null;
   }
 
-  /**
-   * Returns whether its key and its user are there: another node may have removed them meanwhile.
-   */
+  /** Checks the key and the user, because another node may have removed them concurrently. */
   private boolean isGood(Ticket ticket) {
     Realm realm = directory.realm(ticket.realm());
     User user = realm == null ? null : realm.user(ticket.authid());

@@ -4,9 +4,8 @@ import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
 import org.bouncycastle.crypto.signers.Ed25519Signer;
 
 /**
- * Signatures of RFC 8032. A class of its own, which is loaded with the first signature: to verify
- * its code the JVM opens the library's signed jar and digests its manifest, which took a tenth of
- * the start of a node.
+ * Ed25519 signatures (RFC 8032). This class is separate so that the library loads only at the first
+ * signature. Verifying its signed jar took a tenth of a node's startup time.
  */
 public final class Ed25519 {
 
@@ -15,7 +14,7 @@ public final class Ed25519 {
 
   private Ed25519() {}
 
-  /** Returns whether a signature of a message is that of a public key. */
+  /** Returns whether a message was signed with a public key's private key. */
   public static boolean verify(byte[] key, byte[] message, byte[] signature) {
     try {
       Ed25519Signer verifier = new Ed25519Signer();
@@ -23,7 +22,7 @@ public final class Ed25519 {
       verifier.update(message, 0, message.length);
       return verifier.verifySignature(signature);
     } catch (IllegalArgumentException _) {
-      return false; // It is no point of the curve.
+      return false; // The key is not a point on the curve.
     }
   }
 }

@@ -22,16 +22,16 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that realms sign tokens with. A realm's first key is made when it is first needed. After
- * {@link #rotate} a new key signs, and the old one verifies what it has signed for as long as the
- * longest-lived of its tokens may live; only {@link #revoke} ends it earlier.
+ * The keys that realms sign tokens with. A realm's first key is created on demand. After {@link
+ * #rotate}, a new key signs, and the old one still verifies for the maximum token lifetime. Only
+ * {@link #revoke} ends it earlier.
  *
  * <pre>{@code
  * RealmKeys keys = new RealmKeys(secrets, Duration.ofDays(31), Clock.systemUTC());
  * String token = keys.sign(realm, "JWT", Map.of("sub", "ann", ...));
  * }</pre>
  *
- * <p>Threads: safe for all. What changes keys waits for the {@link SecretStore}.
+ * <p>Threads: safe for all. Changes of keys wait for the {@link SecretStore}.
  */
 public final class RealmKeys {
 
@@ -43,14 +43,13 @@ public final class RealmKeys {
   private final Clock clock;
   private final List<BiConsumer<Uri, String>> listeners = new CopyOnWriteArrayList<>();
 
-  /** Of each realm that has any, the newest key first. */
+  /** The keys of each realm that has any, newest first. */
   private final ConcurrentHashMap<Uri, List<SigningKey>> keys = new ConcurrentHashMap<>();
 
   /**
-   * Takes the keys that are kept, now and whenever they change.
+   * Loads the stored keys, and follows their changes.
    *
-   * @param overlap how long a key verifies after another has taken its place: at least as long as
-   *     tokens live
+   * @param overlap how long a rotated key still verifies; at least the lifetime of tokens
    */
   public RealmKeys(SecretStore secrets, Duration overlap, Clock clock) {
     this.secrets = secrets;
@@ -66,7 +65,7 @@ public final class RealmKeys {
       SigningKey key = SigningKey.decode(after.value());
       List<SigningKey> all = new ArrayList<>(List.of(key));
       all.addAll(without(after.realm(), key.id()));
-      // Those that sign come first, then the newest.
+      // Active keys first, then the newest.
       all.sort(
           Comparator.comparing((SigningKey it) -> it.retired() != null)
               .thenComparing(SigningKey::created, Comparator.reverseOrder()));
@@ -89,9 +88,7 @@ public final class RealmKeys {
     return keys.getOrDefault(realm, List.of()).stream().filter(it -> !it.id().equals(id)).toList();
   }
 
-  /**
-   * Returns the keys of a realm that verify, the one that signs first; empty when it has none yet.
-   */
+  /** Returns a realm's valid keys, the signing key first; empty if it has none yet. */
   public List<SigningKey> of(Uri realm) {
     return keys.getOrDefault(realm, List.of()).stream().filter(this::verifies).toList();
   }
@@ -122,7 +119,7 @@ public final class RealmKeys {
     return key == null ? null : key.verifying();
   }
 
-  /** Returns the key that signs; makes it, if there is none. */
+  /** Returns the signing key, and creates it if there is none. */
   public SigningKey signing(Uri realm) {
     SigningKey present = signingOrNull(realm);
     return present == null ? makeFirst(realm) : present;
@@ -155,7 +152,7 @@ public final class RealmKeys {
     return key;
   }
 
-  /** Returns a key as all others see it. */
+  /** Returns the shared instance of a stored key. */
   private SigningKey kept(Uri realm, SigningKey made) {
     SigningKey found = find(realm, made.id());
     return found == null ? made : found;
@@ -164,8 +161,8 @@ public final class RealmKeys {
   /**
    * Signs a token.
    *
-   * @param type what the token is for ({@code typ}), so that it is not taken for something else
-   * @param claims what it says; times in seconds since 1970
+   * @param type the token's {@code typ}, which prevents its use for another purpose
+   * @param claims with times in seconds since 1970
    * @return the token in its compact form
    */
   public String sign(Uri realm, String type, Map<String, Object> claims) {
@@ -189,7 +186,7 @@ public final class RealmKeys {
     }
   }
 
-  /** Signs with a new key from now on; what older keys have signed stays good. */
+  /** Signs with a new key from now on. Tokens of older keys stay valid. */
   public SigningKey rotate(Uri realm) {
     return kept(realm, secrets.change(writing -> rotate(writing, realm)));
   }
@@ -207,9 +204,9 @@ public final class RealmKeys {
   }
 
   /**
-   * Ends a key at once: nothing that it has signed is good any more.
+   * Revokes a key, which invalidates all its tokens at once.
    *
-   * @return whether it was there
+   * @return whether it existed
    */
   public boolean revoke(Uri realm, String id) {
     return secrets.change(
@@ -223,7 +220,7 @@ public final class RealmKeys {
         });
   }
 
-  /** Tells which key of which realm has come to an end before its time. It must not wait. */
+  /** Reports the realm and id of each revoked key. The listener must not block. */
   public void onRevoked(BiConsumer<Uri, String> listener) {
     listeners.add(listener);
   }

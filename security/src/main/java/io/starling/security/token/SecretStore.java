@@ -12,15 +12,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps keys and tickets: the port of durable storage for them. What is kept is secret and is to be
- * encrypted where it lies. Who uses it says what is to be kept, and has in memory what it is {@link
- * #follow told}: so what another node writes is taken like what this one does.
+ * The port to durable storage for keys and tickets. Entries are secret, and should be encrypted at
+ * rest. Callers write entries, and update their memory only from what they {@link #follow follow},
+ * so local and remote writes take the same path.
  *
- * <p>Threads: safe for all; what changes waits for the medium, so never on an event loop.
+ * <p>Threads: safe for all; changes block on the disk, so never on an event loop.
  */
 public interface SecretStore {
 
-  /** Starts the kinds that backups leave out, because an old copy would undo a logout. */
+  /** The prefix of kinds that backups leave out, because an old copy would undo a logout. */
   String UNARCHIVED = "unarchived_";
 
   /** The kind of the entries that a node keeps to itself. */
@@ -30,13 +30,13 @@ public interface SecretStore {
   String ERASURE = "event_erasure";
 
   /**
-   * Something that is kept.
+   * A stored entry.
    *
-   * @param realm the realm that it belongs to, with which it goes
-   * @param kind what it is
+   * @param realm the realm with which it is deleted
+   * @param kind its type
    * @param id unique among those of a kind in a realm
    * @param value text in JSON
-   * @param expires when it may be forgotten; null for never
+   * @param expires when it may be deleted; null for never
    */
   record Entry(Uri realm, String kind, String id, String value, @Nullable Instant expires) {
 
@@ -47,10 +47,10 @@ public interface SecretStore {
   }
 
   /**
-   * What has become of an entry.
+   * A change of an entry.
    *
-   * @param before null when it is new
-   * @param after null when it is gone
+   * @param before null if it is new
+   * @param after null if it was removed
    */
   record Kept(@Nullable Entry before, @Nullable Entry after) {
 
@@ -60,23 +60,23 @@ public interface SecretStore {
     }
   }
 
-  /** Is told what is kept. */
+  /** Receives the changes of entries. */
   @FunctionalInterface
   interface Follower {
 
-    /** Takes what was changed at once. It must not wait for anything. */
+    /** Receives the changes of one transaction. It must not block. */
     void changed(List<Kept> together);
 
-    /** Takes a part of what this node has missed, which can contain only a part of a change. */
+    /** Receives a batch of missed writes, which may contain only part of a transaction. */
     default void caughtUp(List<Kept> part) {
       changed(part);
     }
   }
 
-  /** What one change keeps. */
+  /** The writes of one transaction. */
   interface Writing {
 
-    /** Keeps an entry, in the place of one with the same id. */
+    /** Adds or replaces an entry. */
     void put(Entry entry);
 
     /**
@@ -101,7 +101,7 @@ public interface SecretStore {
       task.run();
     }
 
-    /** Removes an entry, which may not be there. */
+    /** Removes an entry, if it exists. */
     void remove(Uri realm, String kind, String id);
   }
 
@@ -121,23 +121,19 @@ public interface SecretStore {
   /** Returns a committed entry, or null. A follower can use this instead of keeping a copy. */
   @Nullable Entry find(Uri realm, String kind, String id);
 
-  /** Tells a follower of what is kept of a kind: of all at once, and then of each change. */
+  /** Reports all entries of a kind to a follower in one call, and then each change. */
   void follow(String kind, Follower follower);
 
-  /**
-   * Keeps something together with each change of the directory that is made here: what follows from
-   * the change.
-   */
+  /** Registers a callback that adds dependent writes to each local change of the directory. */
   void alongWith(BiConsumer<Change, Writing> consequence);
 
   /**
-   * Carries a change out, all of it or nothing, and returns when it will survive the end of the
-   * process and the followers have been told. As a part of a change of the directory, on its
-   * thread, it is kept together with that one, later.
+   * Applies a change atomically, and returns once it is durable and the followers have seen it.
+   * Inside a directory change on the same thread, it joins that transaction and commits later.
    *
-   * @param change says what is to be kept, on this thread; perhaps twice, see {@link
+   * @param change makes the writes, on this thread; it may be retried, see {@link
    *     io.starling.security.directory.Changes#call}
-   * @throws RuntimeException what the change throws, or why it could not be kept
+   * @throws RuntimeException if the change throws or cannot be stored
    */
   <T extends @Nullable Object> T change(Function<Writing, T> change);
 }

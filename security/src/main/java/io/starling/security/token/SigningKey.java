@@ -36,7 +36,7 @@ public final class SigningKey {
     this.verifying = VerifyingKey.of(key);
   }
 
-  /** Draws a new key, whose id is its thumbprint (RFC 7638). */
+  /** Generates a key, whose id is its thumbprint (RFC 7638). */
   static SigningKey draw(Instant now) {
     try {
       Instant created = now.truncatedTo(ChronoUnit.SECONDS);
@@ -53,17 +53,16 @@ public final class SigningKey {
     }
   }
 
-  /** Returns its name in the tokens that it has signed ({@code kid}). */
+  /** Returns the {@code kid} of its tokens. */
   public String id() {
     return key.getKeyID();
   }
 
-  /** Returns when it was made. */
   public Instant created() {
     return created;
   }
 
-  /** Since when another key signs; null as long as this one does. */
+  /** Returns when it was rotated out; null while it still signs. */
   public @Nullable Instant retired() {
     return retired;
   }
@@ -86,7 +85,7 @@ public final class SigningKey {
     return key;
   }
 
-  /** Returns all of it, the private half included, as text. */
+  /** Returns the key as JSON, including the private half. */
   String encode() {
     Map<String, Object> json = new LinkedHashMap<>(key.toJSONObject());
     if (retired != null) {

@@ -6,14 +6,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a verified token says (RFC 7519, "Registered Claim Names").
+ * The claims of a verified token (RFC 7519, "Registered Claim Names").
  *
- * @param issuer who has signed it ({@code iss})
- * @param subject of whom it speaks ({@code sub}); null when it does not tell
- * @param id its own name ({@code jti}); null when it has none
+ * @param issuer {@code iss}
+ * @param subject {@code sub}, or null
+ * @param id {@code jti}, or null
  * @param keyId the key that it was signed with
- * @param expires when it ends ({@code exp})
- * @param claims all that it says, as JSON values; times are {@link java.util.Date}s
+ * @param expires {@code exp}
+ * @param claims all claims as JSON values; times are {@link java.util.Date}s
  */
 public record Token(
     String issuer,
@@ -43,12 +43,12 @@ public record Token(
     return value;
   }
 
-  /** Returns a claim that is a text, or null. */
+  /** Returns a string claim, or null. */
   public @Nullable String text(String claim) {
     return claim(claim) instanceof String text ? text : null;
   }
 
-  /** Returns a claim that is a text or a list of texts, as a list; empty when it is neither. */
+  /** Returns a string claim or a list of strings as a list; empty for anything else. */
   public List<String> texts(String claim) {
     return textsOf(claim(claim));
   }

@@ -1,8 +1,8 @@
 package io.starling.security.token;
 
 /**
- * A token is not accepted. The message says why, for the operator; clients are told no more than
- * that it is not accepted. It has no stack trace, because anybody can cause it.
+ * A token was refused. The message is for the operator; clients learn only of the refusal. It has
+ * no stack trace, because any client can cause it.
  */
 public final class TokenException extends Exception {
 
@@ -13,9 +13,9 @@ public final class TokenException extends Exception {
   private final boolean isUndecided;
 
   /**
-   * Makes one.
+   * Creates the refusal of an invalid token.
    *
-   * @param why without the token
+   * @param why must not contain the token
    */
   public TokenException(String why) {
     this(why, false, false, false);
@@ -28,32 +28,32 @@ public final class TokenException extends Exception {
     this.isUndecided = isUndecided;
   }
 
-  /** Of a token that is good at another time: nobody has guessed anything. */
+  /** For a token that was or will be valid, and so is not a guess. */
   public static TokenException outdated(String why) {
     return new TokenException(why, true, false, false);
   }
 
-  /** Of a token that another node may have issued just now, so that it is not known here yet. */
+  /** For a new token that may still be replicating from another node. */
   public static TokenException early(String why) {
     return new TokenException(why, true, true, false);
   }
 
-  /** Of a token whose key is not known, and cannot be asked for just now. */
+  /** For a token whose key is unknown, and cannot be fetched now. */
   public static TokenException undecided(String why) {
     return new TokenException(why, false, false, true);
   }
 
-  /** Returns whether the token was good once, or will be. */
+  /** Returns whether the token was or will be valid. */
   public boolean isOutdated() {
     return isOutdated;
   }
 
-  /** Returns whether the token may be good in a moment. */
+  /** Returns whether an immediate retry may succeed. */
   public boolean isEarly() {
     return isEarly;
   }
 
-  /** Returns whether nobody can tell now if the token is good. */
+  /** Returns whether the token cannot be checked now. */
   public boolean isUndecided() {
     return isUndecided;
   }

@@ -5,19 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose tokens are accepted, and for what.
+ * The token types, issuers, audiences and keys that a verification accepts.
  *
  * <p>Threads: safe for all.
  */
 public interface TokenSource {
 
-  /**
-   * Returns whether a token of this type ({@code typ}, null when it has none) may be what is
-   * expected.
-   */
+  /** Returns whether a token's {@code typ} is acceptable; null if the token has none. */
   boolean acceptsType(@Nullable String type);
 
-  /** Returns whether tokens of an issuer are accepted that are meant for one of these audiences. */
+  /** Returns whether an issuer's tokens for one of these audiences are accepted. */
   boolean accepts(String issuer, List<String> audiences);
 
   /** Returns the claim in which an issuer's tokens have their audience. */
@@ -31,26 +28,25 @@ public interface TokenSource {
   }
 
   /**
-   * Returns whether the times of an issuer's tokens are by the clock of this router: then they end
-   * when they say, without leeway, and are good as well when the clock was set back behind their
-   * issue.
+   * Returns whether an issuer uses this router's clock. Its tokens then expire without leeway, and
+   * stay valid if the clock is set back to before their issue time.
    */
   default boolean hasOurClock(String issuer) {
     return false;
   }
 
   /**
-   * Returns the public key of an issuer, or null when there is none. May wait.
+   * Returns an issuer's public key, or null. May block.
    *
-   * @param keyId null when the token does not name one
-   * @param algorithm what the token says that it was signed by
+   * @param keyId null if the token names none
+   * @param algorithm from the token's header
    */
   @Nullable VerifyingKey key(String issuer, @Nullable String keyId, String algorithm);
 
   /**
-   * Returns whether the key that {@link #key} did not find may only not have been fetched yet.
+   * Returns whether a later fetch may find the key that {@link #key} did not.
    *
-   * @param age how long ago the token was issued; null when it does not say that
+   * @param age the time since the token was issued; null if unknown
    */
   default boolean mayKnowKeyLater(@Nullable Duration age) {
     return false;

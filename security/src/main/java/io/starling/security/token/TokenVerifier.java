@@ -16,10 +16,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies signed tokens (RFC 7519, RFC 8725), whoever has issued them. Only signatures by public
- * keys count, by the algorithms that fit the key; keys that a token brings along, or tells the
- * address of, do not. A signature that was found good is remembered, as long as its key is the same
- * one; what a token says is judged each time.
+ * Verifies signed tokens from any issuer (RFC 7519, RFC 8725). It accepts only public-key
+ * signatures, with an algorithm that fits the key, and ignores keys or key URLs inside a token. A
+ * valid signature is cached while its key stays the same. Claims are checked every time.
  *
  * <p>Threads: safe for all. Verifying takes about a millisecond, and may wait for a key.
  */
@@ -40,16 +39,16 @@ public final class TokenVerifier {
       Caffeine.newBuilder().maximumSize(REMEMBERED_MAX).weakValues().build();
 
   /**
-   * Makes a verifier.
+   * Creates a verifier.
    *
-   * @param leeway how far clocks may be apart
+   * @param leeway the allowed clock skew
    */
   public TokenVerifier(Clock clock, Duration leeway) {
     this.clock = clock;
     this.leeway = leeway;
   }
 
-  /** Returns whether a text has the form of a token of a type; nothing is verified. */
+  /** Returns whether a string looks like a token of a type, without verifying it. */
   public static boolean isOfType(String text, String type) {
     if (text.length() > LENGTH_MAX || text.chars().filter(one -> one == '.').count() != 2) {
       return false;
@@ -62,10 +61,7 @@ public final class TokenVerifier {
     }
   }
 
-  /**
-   * Returns the type of a token, which may be written as the media type that it is (RFC 7515,
-   * 4.1.9).
-   */
+  /** Returns a token's type without the optional media type prefix (RFC 7515, 4.1.9). */
   private static @Nullable String type(JWSHeader header) {
     if (header.getType() == null) {
       return null;
@@ -79,8 +75,8 @@ public final class TokenVerifier {
   /**
    * Verifies a token.
    *
-   * @param source whose tokens are accepted
-   * @throws TokenException with the reason when it is not accepted
+   * @param source decides which tokens are accepted
+   * @throws TokenException with the reason for a refusal
    */
   public Token verify(String text, TokenSource source) throws TokenException {
     SignedJWT parsed = parse(text, source.lengthMax());
@@ -130,9 +126,8 @@ public final class TokenVerifier {
   }
 
   /**
-   * Returns how long ago a token was issued at least, or null when it does not say that. Tokens
-   * tell the second in which they were issued, so one that was issued at its end seems older than
-   * it is.
+   * Returns a token's minimum age, or null if it has no issue time. That time is in whole seconds,
+   * so the token can be up to a second younger than it seems.
    */
   private @Nullable Duration age(JWTClaimsSet claims) {
     Date issued = claims.getIssueTime();
@@ -157,12 +152,12 @@ public final class TokenVerifier {
         return claims;
       }
     } catch (ParseException | IllegalArgumentException _) {
-      // The same to everybody.
+      // Refused below, like missing claims.
     }
     throw new TokenException("its claims are malformed");
   }
 
-  /** Its signature is right, so whoever comes at a wrong time has guessed nothing. */
+  /** The signature is valid, so a wrong time counts as outdated and not as a guess. */
   private Instant judgeTimes(JWTClaimsSet claims, boolean isByOurClock) throws TokenException {
     Instant now = clock.instant();
     Date exp = claims.getExpirationTime();
@@ -205,7 +200,7 @@ public final class TokenVerifier {
     }
   }
 
-  @SuppressWarnings("ReferenceEquality") // A key that was read anew is verified with anew.
+  @SuppressWarnings("ReferenceEquality") // A reloaded key must verify the signature again.
   private static boolean isSame(@Nullable VerifyingKey one, VerifyingKey other) {
     return one == other;
   }

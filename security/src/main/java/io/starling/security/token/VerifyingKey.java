@@ -22,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A public key, and the algorithms that it can be used with: those of its kind, of its curve, and
- * none else, so that a public key is never taken for a shared secret.
+ * A public key with the algorithms that fit its type and curve. No others are allowed, so a public
+ * key is never used as a shared secret.
  *
  * <p>Threads: immutable.
  */
@@ -33,7 +33,7 @@ public final class VerifyingKey {
   private static final Set<String> RSA =
       Set.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512");
 
-  /** The algorithms that some key can be used with. */
+  /** All supported algorithms. */
   public static final Set<String> ALGORITHMS =
       Set.of(
           "ES256", "ES384", "ES512", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "EdDSA");
@@ -46,14 +46,12 @@ public final class VerifyingKey {
     this.algorithms = algorithms;
   }
 
-  /**
-   * Returns the name that an algorithm has here: {@code Ed25519} is also new for EdDSA (RFC 9864).
-   */
+  /** Normalizes an algorithm's name: {@code Ed25519} is a newer name for EdDSA (RFC 9864). */
   public static String algorithm(String name) {
     return name.equals("Ed25519") ? "EdDSA" : name;
   }
 
-  /** Returns its name; null when it has none. */
+  /** Returns its {@code kid}, or null. */
   public @Nullable String id() {
     return key.getKeyID();
   }
@@ -70,7 +68,7 @@ public final class VerifyingKey {
   /**
    * Reads a JSON web key set (RFC 7517). Keys that cannot verify signatures are left out.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if it is not a key set
    */
   public static List<VerifyingKey> readSet(Map<String, Object> set) {
     if (!(set.get("keys") instanceof List<?> items)) {
@@ -87,9 +85,9 @@ public final class VerifyingKey {
   }
 
   /**
-   * Reads the text of a JSON web key set.
+   * Parses a JSON web key set.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if it is not a key set
    */
   public static List<VerifyingKey> readSet(String json) {
     try {
@@ -106,7 +104,7 @@ public final class VerifyingKey {
     try {
       key = JWK.parse(json);
     } catch (ParseException | IllegalArgumentException _) {
-      return null; // A kind of key that nobody here knows.
+      return null; // An unknown key type.
     }
     KeyUse use = key.getKeyUse();
     if (key.isPrivate() || (use != null && !use.equals(KeyUse.SIGNATURE))) {
@@ -155,7 +153,7 @@ public final class VerifyingKey {
         default -> false;
       };
     } catch (JOSEException _) {
-      return false; // Such as a key that is no point of its curve.
+      return false; // For example, the key is not a point on its curve.
     }
   }
 
