@@ -35,9 +35,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * What the commands of administration share: the router, the administrator, and how results are
- * printed. Without a word of who the user is, it is the bootstrap user of a node on this machine,
- * as long as that has no administrator or is in development mode.
+ * The options that administration commands share: router, login and output format. If no login is
+ * given, a command uses the bootstrap user of a local node, which works while that node has no
+ * administrator or is in development mode.
  */
 public final class AdminOptions {
   private static final String BOOTSTRAP_USER = "bootstrap";
@@ -116,7 +116,7 @@ public final class AdminOptions {
     }
   }
 
-  /** Fails when there is no router, which is a simpler reason than that nobody can log in. */
+  /** Fails if no router is reachable, which is a more useful error than a missing login. */
   private void requireRouter() {
     try {
       connection.connecting(connection.builder(realm, Authentication.anonymous())).join().close();
@@ -132,7 +132,7 @@ public final class AdminOptions {
     return connection.timeout();
   }
 
-  /** Calls procedures of one session. */
+  /** Logs in, or reuses the session that a script has kept. */
   public Session session() {
     try {
       return new Session(
@@ -204,7 +204,7 @@ public final class AdminOptions {
     }
   }
 
-  /** Returns a failure for scripts, or with an explanation for people. */
+  /** Converts an error to JSON for scripts, or to an explanation for people. */
   private CommandFailure failure(CompletionException failed, UnaryOperator<String> explanation) {
     return switch (failed.getCause()) {
       case WampException error when !json -> {
@@ -235,7 +235,7 @@ public final class AdminOptions {
       this.client = client;
     }
 
-    /** Names the next calls for who watches them; without it they have the procedure's name. */
+    /** Sets the progress label of the next calls. The default is the procedure's name. */
     public void says(String text) {
       task = text;
     }
@@ -259,7 +259,7 @@ public final class AdminOptions {
       return refusals;
     }
 
-    /** Logs what is under way, where nobody watches. */
+    /** Logs progress if standard error is not a terminal. */
     public void logs() {
       progress.log();
     }
@@ -272,7 +272,7 @@ public final class AdminOptions {
     /**
      * Calls a procedure, and returns its first value, or null.
      *
-     * @param explanation makes what people are told of the text of an error
+     * @param explanation rewrites the text of an error or a warning for people
      */
     public @Nullable Object call(
         String procedure, List<?> args, Map<String, ?> kwargs, UnaryOperator<String> explanation) {
@@ -281,7 +281,7 @@ public final class AdminOptions {
       return value;
     }
 
-    /** Returns the same, when more calls follow before anything is printed. */
+    /** Like {@code call}, but leaves the progress line on the screen for further calls. */
     public @Nullable Object step(
         String procedure, List<?> args, Map<String, ?> kwargs, UnaryOperator<String> explanation) {
       CallRequest request = request(procedure, args, kwargs);
@@ -345,7 +345,7 @@ public final class AdminOptions {
       }
     }
 
-    /** Calls a procedure that tells what happens, until it ends or nobody reads that. */
+    /** Streams a call's progressive results, until it ends or standard output is closed. */
     public void follow(
         String procedure,
         List<?> args,
@@ -369,9 +369,7 @@ public final class AdminOptions {
       }
     }
 
-    /**
-     * Calls a procedure that changes realms, or would, and tells what is different, part by part.
-     */
+    /** Calls a procedure that changes realms or previews changes, and pages through the diff. */
     public void differences(
         String procedure,
         List<?> args,
@@ -390,7 +388,7 @@ public final class AdminOptions {
       }
     }
 
-    /** Returns the objects that a procedure lists, part by part. */
+    /** Returns a paged listing of a procedure's objects. */
     public Listing list(
         String procedure, List<?> args, Map<String, ?> kwargs, @Nullable String name) {
       return new Listing(
@@ -439,10 +437,9 @@ public final class AdminOptions {
   }
 
   /**
-   * Calls a procedure and prints what it answers: a list as a table, an object as lines, nothing as
-   * nothing.
+   * Calls a procedure and prints its result, if any: a list as a table, an object as lines.
    *
-   * @param columns of a table; without any those of its rows
+   * @param columns the table's columns; empty for the keys of its rows
    */
   public int run(String procedure, List<?> args, Map<String, ?> kwargs, String... columns) {
     try (Session session = session()) {
@@ -451,17 +448,16 @@ public final class AdminOptions {
     return ExitCode.DONE;
   }
 
-  /** Does the same without keyword arguments. */
+  /** Runs a procedure without keyword arguments. */
   public int run(String procedure, List<?> args, String... columns) {
     return run(procedure, args, Map.of(), columns);
   }
 
   /**
-   * Calls a procedure that lists objects for as many parts as there are, and prints each as it
-   * comes.
+   * Calls a list procedure page by page, and prints the pages as they arrive.
    *
-   * @param kwargs which part of the list is asked for
-   * @param name the key of an object's name; null when it has none
+   * @param kwargs the {@code limit} and {@code after} of the list
+   * @param name the key of an object's name; null if objects have no name
    */
   public int list(
       String procedure,
@@ -479,12 +475,11 @@ public final class AdminOptions {
     return ExitCode.DONE;
   }
 
-  /** Prints objects as they come. */
+  /** Returns a streaming printer for rows. */
   public Rows rows(String... columns) {
     return new Rows(terminal, json, columns);
   }
 
-  /** Prints a result. */
   public void print(@Nullable Object result, String... columns) {
     if (json) {
       terminal.print(Json.write(result));
@@ -499,7 +494,6 @@ public final class AdminOptions {
     }
   }
 
-  /** Returns whether a script reads. */
   public boolean isJson() {
     return json;
   }
@@ -509,7 +503,7 @@ public final class AdminOptions {
     return connection.secretIn(file);
   }
 
-  /** Returns a dict without the entries that were not given. */
+  /** Builds a map from names and values, omitting nulls and empty lists. */
   public static Map<String, Object> given(@Nullable Object... namesAndValues) {
     Map<String, Object> given = new LinkedHashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {

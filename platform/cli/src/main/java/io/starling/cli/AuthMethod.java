@@ -2,19 +2,19 @@ package io.starling.cli;
 
 import java.util.Locale;
 
-/** How a client proves who it is. */
+/** A WAMP authentication method. */
 public enum AuthMethod {
-  /** Not at all. */
+  /** No credentials. */
   ANONYMOUS,
-  /** With a text that is sent as it is. */
+  /** Sends a ticket as plain text. */
   TICKET,
-  /** With a password that is sent as it is. */
+  /** Sends the password as plain text. */
   PASSWORD,
-  /** With a password that is not sent. */
+  /** Proves the password without sending it. */
   WAMPCRA,
-  /** The same, and the router shows that it knows the password, too. */
+  /** Like WAMP-CRA, but the router also proves that it knows the password. */
   WAMP_SCRAM,
-  /** With an Ed25519 key. */
+  /** Signs with an Ed25519 key. */
   CRYPTOSIGN;
 
   /** Returns the name on the wire. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What a call has to do with the sessions that a script keeps. A needless match costs a login. */
+/** How a call affects a script's kept sessions. A false positive only costs a login. */
 record CallEffect(String procedure, List<?> args) {
   private static final String MASTER = "starling.master";
 
@@ -54,8 +54,8 @@ record CallEffect(String procedure, List<?> args) {
     boolean isAboutItsRealm = mayName(0, "uri", session.realm());
     // The master realm can have another name, but only its sessions change other realms.
     boolean isOfMaster = session.realm().equals(MASTER) || (isCaller && !isAboutItsRealm);
-    // There, even a new user matters, because it can end the bootstrap token. Any other realm can
-    // inherit from the realm that is changed.
+    // In the master realm, even a new user matters, because it can invalidate the bootstrap token.
+    // Any other realm can inherit from the changed realm.
     return isOfMaster
         ? isAboutItsRealm
         : !isAboutUser && !SPARES_LOGINS.matcher(procedure).matches();

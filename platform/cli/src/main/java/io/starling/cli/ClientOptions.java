@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Where a command of the WAMP client connects, and as whom. */
+/** The router, realm and login of a WAMP client command. */
 public final class ClientOptions {
   private static final Path PROJECT_DATA = Path.of("data");
 
@@ -58,8 +58,8 @@ public final class ClientOptions {
   }
 
   /**
-   * Tries a project's node if no router at the default address has the realm. The two are no
-   * cluster, so a session never moves from one to the other.
+   * Tries a project's node if no router at the default address has the realm. The two are not a
+   * cluster, so a session never fails over between them.
    */
   private CompletableFuture<WampClient> attempt(Supplier<ClientConfig.Builder> config) {
     CompletableFuture<WampClient> first = connection.connecting(config.get());
@@ -111,7 +111,7 @@ public final class ClientOptions {
     }
   }
 
-  /** Connects, starts a service, and waits until the session has ended for good. */
+  /** Connects, starts a service, and waits until the client is closed. */
   public void serve(Terminal terminal, Function<WampClient, CompletableFuture<?>> start) {
     Serving serving = new Serving(terminal, 0);
     try (WampClient connected = connect(serving)) {
@@ -120,7 +120,7 @@ public final class ClientOptions {
     }
   }
 
-  /** Returns the router, for people. */
+  /** Returns the URLs and the realm, for display. */
   public String target() {
     return String.join(", ", connection.urls()) + " " + realm;
   }
@@ -130,12 +130,11 @@ public final class ClientOptions {
     return connection.serializer();
   }
 
-  /** Returns where and as whom to connect. */
   public ClientConfig.Builder builder() {
     return connection.builder(realm);
   }
 
-  /** Returns the same for the session of a number, so that sessions take the routers in turn. */
+  /** Returns the builder for the session with this index. Routers are assigned round-robin. */
   public ClientConfig.Builder builder(int session) {
     return connection.builder(realm, session);
   }

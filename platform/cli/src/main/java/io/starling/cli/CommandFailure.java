@@ -1,10 +1,10 @@
 package io.starling.cli;
 
-/** A command failed in a way that its message tells in full: the exit code is 1. */
+/** A failure that its message explains in full. The exit code is 1. */
 public final class CommandFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Makes a failure whose message is printed as it is. */
+  /** The message is printed unchanged. */
   public CommandFailure(String message) {
     super(message, null, false, false);
   }

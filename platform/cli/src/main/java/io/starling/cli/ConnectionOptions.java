@@ -30,14 +30,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** The router that a command connects to, and who it says it is. */
+/** The router address and the credentials of a command. */
 final class ConnectionOptions {
-  /** Paths may have commas, too. */
+  /** Matches only commas before a scheme, because paths can contain commas. */
   private static final String BETWEEN_URLS = ",(?=[a-z+]+://)";
 
   private static final String DEFAULT = "ws://127.0.0.1:18080/ws";
 
-  /** Where administrators also get in while the listeners for clients are suspended. */
+  /** The admin listener, which stays open while the client listeners are suspended. */
   private static final String ADMINISTRATION = "ws://127.0.0.1:18081/ws";
 
   /** The open realm of a node in development mode. */
@@ -119,7 +119,7 @@ final class ConnectionOptions {
 
   @Option(
       names = "--insecure",
-      fallbackValue = "true", // Otherwise a flag is the opposite of what a context says.
+      fallbackValue = "true", // Otherwise the flag would negate a context's value.
       description = "Skips verification of the router's certificate. Use it only for local tests.")
   private boolean insecure;
 
@@ -146,8 +146,7 @@ final class ConnectionOptions {
   ConnectionOptions() {}
 
   /**
-   * Returns all options that the command line has, as a context keeps them: files by their whole
-   * path.
+   * Returns the options on the command line in the form that a context stores, with absolute paths.
    */
   Map<String, String> given() {
     Map<String, String> given = new LinkedHashMap<>();
@@ -171,12 +170,11 @@ final class ConnectionOptions {
     return timeout;
   }
 
-  /** Returns the routers. */
   List<String> urls() {
     return urls.stream().map(ConnectionOptions::router).toList();
   }
 
-  /** Returns what is meant by the URL of a web page, or by a host and port alone. */
+  /** Converts an HTTP URL, or a bare host and port, to a WebSocket URL. */
   private static String router(String url) {
     String page = url.contains("://") ? url : "http://" + url;
     if (!page.startsWith("http")) {
@@ -187,19 +185,19 @@ final class ConnectionOptions {
     return path < 0 ? router + "/ws" : path == router.length() - 1 ? router + "ws" : router;
   }
 
-  /** Returns whether it is said on the command line where the router is. */
+  /** Returns whether {@code --url} is on the command line. */
   boolean saysWhere() {
     return spec.commandLine().getParseResult().hasMatchedOption("--url");
   }
 
-  /** Returns whether it is the node that 'starling start' starts on this machine. */
+  /** Returns whether the first URL is the default address of a local node. */
   boolean isDefault() {
     return urls.getFirst().equals(DEFAULT);
   }
 
-  /** Has an administrator get in also when the node on this machine takes no clients. */
+  /** Adds the admin listener as a fallback, in case the local node is suspended. */
   void reachSuspended() {
-    if (urls.equals(List.of(DEFAULT))) { // Others that are named come next as they are.
+    if (urls.equals(List.of(DEFAULT))) { // Any other URL list is used unchanged.
       urls = List.of(DEFAULT, ADMINISTRATION);
     }
   }
@@ -214,12 +212,12 @@ final class ConnectionOptions {
         : Optional.empty();
   }
 
-  /** Connects there instead. */
+  /** Replaces the URLs. */
   void connectTo(String url) {
     urls = List.of(url);
   }
 
-  /** Returns whether it is said who the user is. */
+  /** Returns whether a user name or an authentication method is set. */
   boolean saysWho() {
     return authid != null || method != null;
   }
@@ -238,7 +236,7 @@ final class ConnectionOptions {
     return KeptSessions.current().open(login, connect);
   }
 
-  /** Begins to connect and to join the realm. */
+  /** Starts to connect and join the realm. */
   CompletableFuture<WampClient> connecting(ClientConfig.Builder builder) {
     try {
       return WampClient.connect(builder.build()).whenComplete((_, failure) -> explain(failure));
@@ -278,17 +276,16 @@ final class ConnectionOptions {
     return serializer;
   }
 
-  /** Returns where and as whom to connect. */
   ClientConfig.Builder builder(String realm) {
     return builder(urls(), realm, logins(realm));
   }
 
-  /** Returns the same for the session of a number, so that sessions take the routers in turn. */
+  /** Returns the builder for the session with this index. Routers are assigned round-robin. */
   ClientConfig.Builder builder(String realm, int session) {
     return builder(List.of(urls().get(session % urls.size())), realm, logins(realm));
   }
 
-  /** Returns where and as whom to connect, whatever is said of who the user is. */
+  /** Returns a builder with this authentication, ignoring the login options. */
   ClientConfig.Builder builder(String realm, Authentication authentication) {
     return builder(urls(), realm, authentication);
   }

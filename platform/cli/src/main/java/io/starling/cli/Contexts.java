@@ -17,20 +17,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where routers are and how to log in there, saved by names: each context has options of the client
- * as a command line would have them. They are in a file that only its owner can read.
+ * Saved contexts: named sets of command-line options with a router's address and login. Only the
+ * file's owner can read it.
  *
- * @param file the file, which is made when the first context is saved
+ * @param file the file, which is created when the first context is saved
  */
 public record Contexts(Path file) {
   private static final String CHOSEN = "chosen";
   private static final String CONTEXTS = "contexts";
 
   /**
-   * What the file has.
+   * The file's content.
    *
-   * @param all the options by the names of the contexts, in alphabetical order
-   * @param chosen the context for commands that name none; null when there is none
+   * @param all the options by context name, in alphabetical order
+   * @param chosen the default context, or null
    */
   record Saved(TreeMap<String, Map<String, String>> all, @Nullable String chosen) {
 
@@ -50,12 +50,11 @@ public record Contexts(Path file) {
     }
   }
 
-  /** Returns those of the user who runs this process. */
+  /** Returns the contexts of the current OS user. */
   public static Contexts ofThisUser() {
     return new Contexts(HomePath.userFolder().resolve("contexts.json"));
   }
 
-  /** Reads the file. */
   Saved read() {
     if (!Files.exists(file)) {
       return new Saved(new TreeMap<>(), null);
@@ -83,7 +82,6 @@ public record Contexts(Path file) {
     return texts;
   }
 
-  /** Writes the file. */
   void write(Saved saved) {
     Map<String, Object> content = new LinkedHashMap<>();
     if (saved.chosen() != null) {

@@ -17,16 +17,16 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * What holds for options that a command line does not have: what a context says, else a variable,
- * else the default.
+ * Supplies options that the command line omits: from a context, else from an environment variable,
+ * else from the declared default.
  *
- * <p>The context is the one that {@code --context} names. Without it, a login is for its own router
- * only: the chosen context counts where nothing else says which router is meant.
+ * <p>{@code --context} names the context. Without that option, the default context applies only if
+ * nothing else selects a router, so that a saved login goes only to its own router.
  */
 public final class Defaults implements IDefaultValueProvider {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:\\w+(?::-(.*))?}");
 
-  /** Options that a context has, but not those of other commands by the same names. */
+  /** The classes whose options a context supplies. Other options of the same name are ignored. */
   private static final Set<Class<?>> SAVED =
       Set.of(ConnectionOptions.class, ClientOptions.class, AdminOptions.class);
 
@@ -35,7 +35,7 @@ public final class Defaults implements IDefaultValueProvider {
   private static final Set<String> WHO = Set.of("--authid", "--authmethod");
   private static final Set<String> SECRETS = Set.of("--secret", "--secret-file");
 
-  /** Beside one of these, the secret of the context is another one than is meant. */
+  /** If one of these options is given, the context's secret is ignored. */
   private static final Set<String> LOGIN = Set.of("--authid", "--secret", "--secret-file");
 
   private final Contexts contexts;
@@ -52,7 +52,7 @@ public final class Defaults implements IDefaultValueProvider {
     if (argument instanceof OptionSpec option && isOfContext(option)) {
       String saved = saved(option);
       if (saved != null) {
-        return saved.replace("$", "$$"); // Picocli looks for variables in it.
+        return saved.replace("$", "$$"); // Picocli would expand variables.
       }
     }
     return withoutReturn(argument);
@@ -64,8 +64,8 @@ public final class Defaults implements IDefaultValueProvider {
   }
 
   /**
-   * Returns what the context says, with what has been read of the line: Picocli asks for the
-   * default of a flag when it comes to it, and again for those of all others at the end.
+   * Returns the context's value, based on the arguments parsed so far. Picocli asks for a flag's
+   * default when it reaches the flag, and for all other defaults at the end.
    */
   private @Nullable String saved(OptionSpec option) {
     CommandSpec command = option.command();
@@ -74,7 +74,7 @@ public final class Defaults implements IDefaultValueProvider {
       Map<String, String> context = context(command);
       boolean isLogin = WHO.stream().anyMatch(context::containsKey);
       return isLogin && SECRETS.contains(name) && !context.containsKey(name)
-          ? CommandLine.Option.NULL_VALUE // That of a variable is for another login.
+          ? CommandLine.Option.NULL_VALUE // A variable's secret is for another login.
           : context.get(name);
     } catch (CommandFailure e) { // Picocli would wrap it.
       if (option.arity().max() == 0) {
@@ -114,7 +114,7 @@ public final class Defaults implements IDefaultValueProvider {
         || !environment.getOrDefault("STARLING_URL", "").isBlank();
   }
 
-  /** Defaults come from variables, at whose end a file that was written on Windows leaves one. */
+  /** Strips the trailing carriage return that a Windows file leaves in a variable. */
   static @Nullable String withoutReturn(ArgSpec argument) {
     String value = argument.defaultValue();
     if (value == null) {
@@ -128,7 +128,7 @@ public final class Defaults implements IDefaultValueProvider {
     return said.equals(value) ? null : said;
   }
 
-  /** Returns what a default would be if its variable were not set; null when it has none. */
+  /** Returns the fallback of a default that names a variable; null for any other default. */
   static @Nullable String withoutVariable(String written) {
     Matcher variable = VARIABLE.matcher(written);
     if (!variable.matches()) {

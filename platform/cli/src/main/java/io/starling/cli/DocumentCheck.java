@@ -35,7 +35,6 @@ public final class DocumentCheck {
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "The files to check.")
   private List<Path> files = List.of();
 
-  /** Creates a mixin. */
   public DocumentCheck() {}
 
   /** Creates a check for a command that parses its own arguments. */

@@ -32,13 +32,11 @@ public abstract class DocumentCommand {
   private final Terminal terminal;
   private final DocumentKind<?> kind;
 
-  /** Creates the subcommands of a kind. */
   protected DocumentCommand(Terminal terminal, DocumentKind<?> kind) {
     this.terminal = terminal;
     this.kind = kind;
   }
 
-  /** Returns where the commands print. */
   protected final Terminal terminal() {
     return terminal;
   }

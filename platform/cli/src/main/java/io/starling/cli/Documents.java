@@ -22,7 +22,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.representer.StandardRepresenter;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** Documents of realms and their objects in files, as YAML or JSON. */
+/** Reads and writes realms and their objects as YAML or JSON. */
 public final class Documents {
   private Documents() {}
 
@@ -32,9 +32,9 @@ public final class Documents {
   }
 
   /**
-   * Returns the text of a file that a command is about.
+   * Returns the text of a command's input file.
    *
-   * @throws CommandFailure when it cannot be read
+   * @throws CommandFailure if it cannot be read
    */
   public static String read(Path file) {
     try {
@@ -44,16 +44,16 @@ public final class Documents {
     }
   }
 
-  /** What is done with the realms of a file. */
+  /** An operation on an open realm file. */
   @FunctionalInterface
   public interface Use<T> {
     T of(RealmFile realms) throws IOException;
   }
 
   /**
-   * Uses the realms of a file, of which there is at least one.
+   * Opens a realm file, and passes it to {@code use}.
    *
-   * @throws CommandFailure when it cannot be read
+   * @throws CommandFailure if it is empty or cannot be read
    */
   public static <T> T with(Path file, Use<T> use) {
     try (RealmFile realms = RealmFile.open(file, RealmFormat::isText)) {
@@ -69,9 +69,9 @@ public final class Documents {
   }
 
   /**
-   * Returns the one document of a file, as a whole.
+   * Reads a file that must contain exactly one document.
    *
-   * @throws CommandFailure when it cannot be read
+   * @throws CommandFailure if it cannot be read
    */
   public static Map<String, @Nullable Object> one(Path file) {
     return with(
@@ -91,7 +91,7 @@ public final class Documents {
         });
   }
 
-  /** Returns a value as YAML, of several lines. */
+  /** Returns a value as block-style YAML. */
   public static String yaml(@Nullable Object value) {
     DumpSettings settings =
         DumpSettings.builder()

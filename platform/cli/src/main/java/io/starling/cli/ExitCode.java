@@ -2,10 +2,10 @@ package io.starling.cli;
 
 /** The exit codes of the command. */
 public final class ExitCode {
-  /** It is done. */
+  /** Success. */
   public static final int DONE = 0;
 
-  /** It failed. */
+  /** Failure. */
   public static final int FAILED = 1;
 
   /** The command line or the configuration is wrong. */

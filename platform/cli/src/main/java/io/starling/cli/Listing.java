@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list of objects that is asked for in parts, so that neither the node nor the command ever has
- * all of a long one. Objects that come or go meanwhile may be in it or not; all others are, once.
+ * Fetches a list page by page, so that neither the node nor the command holds all of it. Objects
+ * that are added or removed concurrently may be missed. All others appear exactly once.
  */
 public final class Listing implements Iterator<List<?>> {
 
-  /** The most objects of one part. */
+  /** The maximum page size. */
   static final int PART = 1000;
 
   private final BiFunction<Integer, @Nullable Object, List<?>> source;
@@ -24,12 +24,12 @@ public final class Listing implements Iterator<List<?>> {
   private boolean isCut;
 
   /**
-   * Makes a list.
+   * Creates a listing.
    *
-   * @param source returns so many objects at most behind a name, or with null the first
-   * @param name the key of an object's name; null when the object itself is told instead
-   * @param limit the most objects in all
-   * @param after the name that the list begins behind, or null
+   * @param source takes a page size and the name to start after (null at first), and returns a page
+   * @param name the key of an object's name; null if the object itself is the cursor
+   * @param limit the maximum total number of objects
+   * @param after the name to start after, or null
    */
   public Listing(
       BiFunction<Integer, @Nullable Object, List<?>> source,
@@ -47,11 +47,11 @@ public final class Listing implements Iterator<List<?>> {
     return !isEnded;
   }
 
-  /** Returns the next part, which may be empty when it is the last. */
+  /** Returns the next page. The last page can be empty. */
   @Override
   public List<?> next() {
     int wanted = (int) Math.min(PART, left);
-    // One more than the last part needs shows whether the limit cuts the list.
+    // An extra object on the last page shows whether the limit truncates the list.
     List<?> found = source.apply(wanted > 0 && wanted == left ? wanted + 1 : wanted, after);
     isCut = wanted == left && found.size() > wanted;
     List<?> part = isCut ? found.subList(0, wanted) : found;
@@ -69,7 +69,7 @@ public final class Listing implements Iterator<List<?>> {
     return isCut ? after : null;
   }
 
-  /** Gives all parts to who prints them, until nobody reads that: the rest may take minutes. */
+  /** Prints all pages. Stops if the output is closed, because the rest may take minutes. */
   public void printOn(Terminal terminal, Consumer<List<?>> printer) {
     while (hasNext() && !terminal.isUnread()) {
       printer.accept(next());

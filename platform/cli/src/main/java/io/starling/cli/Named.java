@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine.Parameters;
 
-/** What a command is about: something that a realm has by a name. */
+/** The arguments REALM and NAME, which identify an object in a realm. */
 public final class Named {
   @Parameters(index = "0", paramLabel = "REALM")
   private String realm = "";
@@ -28,7 +28,7 @@ public final class Named {
     return List.of(realm, name);
   }
 
-  /** Returns the arguments of a procedure: realm, name, and what follows. */
+  /** Returns the arguments of a procedure: realm, name and {@code others}. */
   public List<Object> and(Object... others) {
     List<Object> args = new ArrayList<>(args());
     args.addAll(Arrays.asList(others));

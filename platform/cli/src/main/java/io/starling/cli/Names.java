@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.function.Function;
 
 /**
- * What help texts and shell completion offer for options of few values: the names on the wire,
- * which are those of the constants in lower case.
+ * The values of enum-like options, for help texts and shell completion. They are the wire names,
+ * which are the constants in lower case.
  */
 public final class Names {
   private Names() {}
@@ -24,7 +24,6 @@ public final class Names {
     }
   }
 
-  /** Of serializers. */
   public static final class Serializers extends Of {
     private static final long serialVersionUID = 1L;
 
@@ -33,7 +32,6 @@ public final class Names {
     }
   }
 
-  /** Of methods of authentication. */
   static final class AuthMethods extends Of {
     private static final long serialVersionUID = 1L;
 
@@ -42,7 +40,6 @@ public final class Names {
     }
   }
 
-  /** Of ways to bind a login to its connection. */
   static final class ChannelBindings extends Of {
     private static final long serialVersionUID = 1L;
 
@@ -51,7 +48,7 @@ public final class Names {
     }
   }
 
-  /** Of ways to match a URI. */
+  /** URI match policies. */
   public static final class Matches extends Of {
     private static final long serialVersionUID = 1L;
 
@@ -60,7 +57,7 @@ public final class Names {
     }
   }
 
-  /** Of what traffic is sorted by. */
+  /** Sort keys for traffic. */
   public static final class Measures extends Of {
     private static final long serialVersionUID = 1L;
 
@@ -69,7 +66,7 @@ public final class Names {
     }
   }
 
-  /** Of ways to share calls. */
+  /** Invocation policies. */
   public static final class Policies extends Of {
     private static final long serialVersionUID = 1L;
 

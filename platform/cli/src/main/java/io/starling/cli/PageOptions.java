@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which part of a list is asked for. */
+/** The paging options of list commands. */
 public final class PageOptions {
   @Option(names = "--limit", paramLabel = "N", description = "Lists at most N entries.")
   private @Nullable Long limit;
@@ -23,7 +23,7 @@ public final class PageOptions {
   /** Called by picocli. */
   public PageOptions() {}
 
-  /** Returns the most objects that are asked for. */
+  /** Returns the maximum number of objects. */
   public long limit() {
     return limit == null ? Long.MAX_VALUE : limit;
   }
@@ -39,7 +39,7 @@ public final class PageOptions {
     return paged(kwargs());
   }
 
-  /** Like {@link #onePage}, for a list of objects with numbers. */
+  /** Like {@link #onePage}, for objects with numeric ids. */
   public Map<String, Object> onePageOfIds() {
     return paged(idKwargs());
   }
@@ -79,7 +79,7 @@ public final class PageOptions {
     return page;
   }
 
-  /** For a list of objects with numbers. */
+  /** Like {@code kwargs}, for objects with numeric ids. */
   public Map<String, Object> idKwargs() {
     return AdminOptions.given("limit", limit, "after", after == null ? null : id(after));
   }

@@ -14,8 +14,8 @@ final class PasswordLogins {
   private PasswordLogins() {}
 
   /**
-   * Returns the methods that only prove the password, followed by any that send it. These come
-   * first for a device secret, because the router cannot verify a proof of it.
+   * Returns the challenge-response methods, followed by any that send the password. For a device
+   * secret the order is reversed, because the router cannot verify a proof of it.
    */
   static List<Authentication> offer(String authid, String password, boolean maySend) {
     List<Authentication> methods = new ArrayList<>();

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What is called or published, with its positional and keyword arguments. */
+/** The URI and the positional and keyword arguments of a call or publication. */
 public final class PayloadOptions {
   private static final Set<String> PARTS = Set.of("args", "kwargs");
 
@@ -107,7 +107,7 @@ public final class PayloadOptions {
     return values;
   }
 
-  /** Single ones override those of the object. */
+  /** {@code --kwarg} overrides {@code --kwargs}. */
   private Map<String, @Nullable Object> kwargs() {
     Map<String, @Nullable Object> values = new LinkedHashMap<>();
     if (all != null) {

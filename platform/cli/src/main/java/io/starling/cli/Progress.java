@@ -6,12 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Shows who watches a command that it still works, on what, and for how long: each second. Where
- * nobody watches, it may be {@linkplain #log logged}.
+ * Shows the current task and its elapsed time on a terminal, once per second. Without a terminal,
+ * progress can be {@linkplain #log logged}.
  */
 final class Progress {
 
-  /** The seconds between two lines of a log. */
+  /** The seconds between two log lines. */
   private static final int LOGGED = 10;
 
   private final Terminal terminal;
@@ -25,19 +25,19 @@ final class Progress {
     this(terminal, TimeUnit.SECONDS.toNanos(1));
   }
 
-  /** The same with seconds of another length, in nanoseconds. */
+  /** Takes the length of a second, in nanoseconds. */
   Progress(Terminal terminal, long second) {
     this.terminal = terminal;
     this.second = second;
     this.next = System.nanoTime() + second;
   }
 
-  /** Writes lines among the errors where nobody watches. */
+  /** Logs progress to standard error if that is not a terminal. */
   void log() {
     isLogged = true;
   }
 
-  /** Waits for a reply as {@link CompletableFuture#join}; others of the same task follow. */
+  /** Waits like {@link CompletableFuture#join}. The elapsed time adds up across calls. */
   <T> T await(CompletableFuture<T> reply, String task) {
     while (isTold() && (!isDoneInTime(reply) || System.nanoTime() - next >= 0)) {
       seconds++;
@@ -60,7 +60,7 @@ final class Progress {
     }
   }
 
-  /** Makes room for what is printed next. */
+  /** Erases the progress line. */
   void clear() {
     if (isShown) {
       terminal.showProgress("");
@@ -75,7 +75,7 @@ final class Progress {
     } catch (TimeoutException _) {
       return false;
     } catch (ExecutionException _) {
-      return true; // join() says why.
+      return true; // join() throws the cause.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return true;

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Questions on the terminal. */
 public final class Prompt {
-  /** The terminal of the process, also when its input and output are something else. */
+  /** The controlling terminal, even if standard input and output are redirected. */
   private static final Path TERMINAL = Path.of("/dev/tty");
 
   private Prompt() {}
 
   /** Standard input and output, if they are the terminal. */
-  @SuppressWarnings("SystemConsoleNull") // It is, in a runtime without jdk.internal.le.
+  @SuppressWarnings("SystemConsoleNull") // It can be null without jdk.internal.le.
   private static @Nullable Console console() {
     Console console = System.console();
     return console != null && console.isTerminal() ? console : null;
@@ -46,7 +46,7 @@ public final class Prompt {
   /**
    * Asks for a secret.
    *
-   * @return null when standard input and output are no terminal: a script must not wait
+   * @return null without a terminal, because a script must not block
    */
   static @Nullable String secret(String whose) {
     Console console = console();
@@ -81,7 +81,7 @@ public final class Prompt {
     Thread restoring = new Thread(() -> echo("echo"));
     try (OutputStream out = Files.newOutputStream(TERMINAL);
         BufferedReader in = Files.newBufferedReader(TERMINAL)) {
-      Runtime.getRuntime().addShutdownHook(restoring); // For who presses Ctrl-C meanwhile.
+      Runtime.getRuntime().addShutdownHook(restoring); // Restores the echo after Ctrl-C.
       if (!echo("-echo")) {
         throw new IOException("stty could not turn off the terminal's echo");
       }
@@ -110,7 +110,7 @@ public final class Prompt {
     return line;
   }
 
-  /** Shows what is typed, or not; returns whether that was possible. */
+  /** Turns the terminal's echo on or off, and returns whether that succeeded. */
   private static boolean echo(String mode) {
     try {
       return new ProcessBuilder("stty", mode)

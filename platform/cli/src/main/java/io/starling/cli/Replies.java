@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** What came of requests, as lines of JSON. */
+/** Formats results and errors as JSON lines. */
 public final class Replies {
   private static final String CONNECTION_FAILED = "wamp.error.network_failure";
 
@@ -47,12 +47,12 @@ public final class Replies {
     return new CommandFailure(payload(first, error.args(), error.kwargs()));
   }
 
-  /** Returns the failure that there is no session. */
+  /** Returns a failure that reports a network error. */
   static CommandFailure connectionFailure(String text) {
     return new CommandFailure(payload(Map.of("error", CONNECTION_FAILED), List.of(text), Map.of()));
   }
 
-  /** Returns the line for a payload, after what {@code first} has. */
+  /** Returns a payload as a JSON line that starts with the entries of {@code first}. */
   public static String payload(Map<String, ?> first, List<?> args, Map<String, ?> kwargs) {
     Map<String, Object> line = new LinkedHashMap<>(first);
     line.put("args", args);

@@ -32,7 +32,6 @@ public final class RequestSession implements AutoCloseable {
     this.client = client;
   }
 
-  /** Calls a procedure. */
   public CompletableFuture<CallResult> call(CallRequest request) {
     CallEffect effect = new CallEffect(request.procedure(), request.args());
     sessions.closeIf(other -> effect.seesSessions() || effect.mayChangeLogin(other, false));
@@ -71,7 +70,7 @@ public final class RequestSession implements AutoCloseable {
                     : CompletableFuture.failedFuture(failure));
   }
 
-  /** Ends the session, unless a script can use it again. Only its end cancels an open call. */
+  /** Closes the session, unless a script can reuse it. Only closing cancels a pending call. */
   @Override
   public void close() {
     if (isStale || open.get() > 0) {

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Prints objects as they come, as one table or one list of JSON, and keeps only a few. */
+/** Streams objects as one table or one JSON array, with a bounded buffer. */
 public final class Rows {
 
   private final Terminal terminal;
@@ -17,9 +17,9 @@ public final class Rows {
   private long count;
 
   /**
-   * Makes a list without objects.
+   * Creates an empty printer.
    *
-   * @param columns of the table; without any those of its first rows
+   * @param columns the table's columns; empty for the keys of the first rows
    */
   Rows(Terminal terminal, boolean isJson, String... columns) {
     this.terminal = terminal;
@@ -51,7 +51,6 @@ public final class Rows {
     return rows;
   }
 
-  /** Returns whether there was no object so far. */
   public boolean isEmpty() {
     return count == 0;
   }
@@ -61,7 +60,7 @@ public final class Rows {
     return count;
   }
 
-  /** Prints the rest; nothing may be added any more. */
+  /** Prints the buffered rows. No rows may be added afterwards. */
   public void end() {
     if (!waiting.isEmpty() || !(isJson || hasPrinted)) {
       print();

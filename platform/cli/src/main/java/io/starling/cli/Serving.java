@@ -14,9 +14,9 @@ import java.util.concurrent.Phaser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life of a command that stays connected: it ends when it has done its count, when nobody reads
- * what it prints, or when the session or the membership does. With several routers it goes on at
- * the next one, and says so.
+ * The lifetime of a command that stays connected. It ends when its count is reached, its output is
+ * closed, or its session, subscription or registration ends. With several routers, it fails over to
+ * the next one and reports that.
  *
  * <p>Threads: safe for all.
  */
@@ -30,32 +30,32 @@ public final class Serving implements SessionListener, Executor {
   private boolean isLost;
 
   /**
-   * Begins.
+   * Creates the lifetime.
    *
-   * @param terminal is told when the session is lost, and when there is another
-   * @param count how often {@link #done} is to be called; 0 for no end
+   * @param terminal reports when the session is lost or rejoined
+   * @param count the number of {@link #done} calls that ends the command; 0 for no limit
    */
   public Serving(Terminal terminal, long count) {
     this.terminal = terminal;
     this.count = count;
   }
 
-  /** Waits for the end; fails when it came before the count was done. */
+  /** Waits for the end. Throws if the session, subscription or registration ended first. */
   public void await() {
     Replies.await(end);
   }
 
-  /** Ends also when nobody reads the results any more, before there is another one. */
+  /** Ends as soon as the output is closed, without waiting for the next result. */
   public void endWhenUnread() {
     terminal.onUnread(() -> end.complete(null));
   }
 
-  /** Waits until the handlers that run have ended, so that their answers are on their way. */
+  /** Waits for the running handlers, so that their results are sent. */
   public void awaitHandlers() {
     running.arriveAndAwaitAdvance();
   }
 
-  /** Runs what a client has to run, in a virtual thread for each task. */
+  /** Runs each task of the client in its own virtual thread. */
   @Override
   public void execute(Runnable task) {
     running.register();
@@ -69,12 +69,12 @@ public final class Serving implements SessionListener, Executor {
         });
   }
 
-  /** Returns whether what comes now is beyond the count. */
+  /** Returns whether the count has been reached. */
   public synchronized boolean isOver() {
     return count > 0 && done >= count;
   }
 
-  /** One event was printed, or one call answered. */
+  /** Counts one printed event or answered call. */
   public synchronized void done() {
     done++;
     if (isOver() || terminal.isUnread()) {
@@ -82,7 +82,7 @@ public final class Serving implements SessionListener, Executor {
     }
   }
 
-  /** Returns what is told about a membership that was made; its id comes second. */
+  /** Returns the notice of a new subscription or registration: its URI, then its id. */
   public static Map<String, Object> remark(String what, String uri, String kind, long id) {
     Map<String, Object> remark = new LinkedHashMap<>();
     remark.put(what, uri);

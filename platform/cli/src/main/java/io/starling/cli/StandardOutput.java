@@ -12,9 +12,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Tells when nobody reads the standard output of this process any more, as when {@code head} has
- * seen enough. A write would fail then, but the next one may be hours away; the JDK has no other
- * way to find out, so this asks {@code poll} of the system.
+ * Detects that the reader of standard output has gone, for example when {@code head} exits. The
+ * next write would fail, but may be hours away. The JDK has no other way to detect this, so this
+ * class calls {@code poll}.
  */
 final class StandardOutput {
   private static final int DESCRIPTOR = 1;
@@ -22,14 +22,14 @@ final class StandardOutput {
   private static final int POLLERR = 8;
   private static final int POLLHUP = 16;
 
-  /** {@code struct pollfd}: the descriptor, the events asked for, and those that there are. */
+  /** {@code struct pollfd}: the descriptor, the requested events and the returned events. */
   private static final int POLLFD_SIZE = 8;
 
   private static final int REVENTS_OFFSET = 6;
 
   private StandardOutput() {}
 
-  /** Runs the action once when the reader is gone, in a thread that does not keep the process. */
+  /** Runs the action once, in a daemon thread, when the reader is gone. */
   static void onUnread(Runnable action) {
     Thread.ofPlatform()
         .daemon()
@@ -42,7 +42,7 @@ final class StandardOutput {
             });
   }
 
-  /** Returns false when the system does not tell. */
+  /** Blocks until the reader is gone. Returns false if {@code poll} cannot detect that. */
   @SuppressWarnings("restricted") // The signature is that of poll(2).
   private static boolean awaitUnread() {
     Linker linker = Linker.nativeLinker();
@@ -55,7 +55,7 @@ final class StandardOutput {
       asked.set(JAVA_INT, 0, DESCRIPTOR);
       int ready = (int) poll.invokeExact(asked, 1L, FOREVER);
       return ready > 0 && (asked.get(JAVA_SHORT, REVENTS_OFFSET) & (POLLERR | POLLHUP)) != 0;
-    } catch (Throwable e) { // What a method handle may throw.
+    } catch (Throwable e) { // invokeExact declares Throwable.
       return false;
     }
   }

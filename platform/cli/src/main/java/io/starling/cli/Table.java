@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Objects as text for people: a table that grows, and what else is aligned. */
+/** Formats objects as aligned text. Rows can be added incrementally. */
 public final class Table {
 
   private static final Set<String> RESOURCE = Set.of("match", "uri");
@@ -47,10 +47,10 @@ public final class Table {
   private int[] widths = new int[0];
 
   /**
-   * Makes a table without rows.
+   * Creates an empty table.
    *
-   * @param width the most that a line may have
-   * @param columns the keys that are shown; without any those of the first rows
+   * @param width the maximum line length
+   * @param columns the keys to show; empty for the keys of the first rows
    */
   Table(int width, String... columns) {
     this.width = width;
@@ -84,9 +84,7 @@ public final class Table {
     return lines(cells, widths);
   }
 
-  /**
-   * Returns a line for each key of an object, but for those that tell what kind of object it is.
-   */
+  /** Returns a line for each key of an object, except {@code type} and {@code version}. */
   static List<String> of(int width, Map<?, ?> object) {
     return aligned(
         object.entrySet().stream()
@@ -100,12 +98,12 @@ public final class Table {
         width);
   }
 
-  /** Rows of cells as lines with columns. */
+  /** Aligns rows of cells in columns. */
   public static List<String> aligned(List<List<String>> cells) {
     return aligned(cells, Integer.MAX_VALUE);
   }
 
-  /** Returns the same in a width: what is too long for its column goes on below. */
+  /** Aligns rows within a maximum width, and wraps long cells. */
   public static List<String> aligned(List<List<String>> cells, int width) {
     int[] widths = new int[cells.isEmpty() ? 0 : cells.getFirst().size()];
     widen(widths, cells, width);
@@ -164,7 +162,7 @@ public final class Table {
     }
   }
 
-  /** Breaks a text behind spaces where there are some. */
+  /** Wraps a string, at spaces if possible. */
   private static Deque<String> broken(String text, int width) {
     Deque<String> parts = new ArrayDeque<>();
     String rest = text;
@@ -187,7 +185,7 @@ public final class Table {
         : text;
   }
 
-  /** Returns the value of a key on one line: what is called a time is told as one. */
+  /** Formats a value on one line. A key that ends in {@code _at} holds epoch seconds. */
   private static String text(String key, @Nullable Object value) {
     return key.endsWith("_at") && value instanceof Long seconds
         ? Instant.ofEpochSecond(seconds).toString()

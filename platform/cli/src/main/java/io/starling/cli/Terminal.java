@@ -13,14 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where a command prints to. Everything is UTF-8, and each line is flushed at once, so that a pipe
+ * A command's output streams. Output is UTF-8, and each line is flushed at once, so that a pipe
  * sees it. Control characters are made visible.
  *
  * <p>Threads: safe for all; a line is never torn.
  *
  * @param out results
- * @param err errors and remarks
- * @param isWatched whether a person sees {@code err} at once, so that progress is worth printing
+ * @param err errors and notices
+ * @param isWatched whether {@code err} is a terminal, so that progress is worth printing
  * @param isOfProcess whether {@code out} is the standard output of this process
  */
 public record Terminal(PrintStream out, PrintStream err, boolean isWatched, boolean isOfProcess) {
@@ -28,7 +28,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean isWatched, bool
   private static final int WIDTH = 80;
   private static final Size USUAL = new Size(24, WIDTH);
 
-  /** Streams of another kind. */
+  /** Wraps streams other than this process's own. */
   public Terminal(PrintStream out, PrintStream err, boolean isWatched) {
     this(out, err, isWatched, false);
   }
@@ -39,7 +39,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean isWatched, bool
         stream(FileDescriptor.out), stream(FileDescriptor.err), isTerminal("/dev/stderr"), true);
   }
 
-  /** The JDK tells this of standard input and output only. */
+  /** The JDK can check only standard input and output. */
   private static boolean isTerminal(String device) {
     try {
       String file = Path.of(device).toRealPath().toString();
@@ -64,21 +64,21 @@ public record Terminal(PrintStream out, PrintStream err, boolean isWatched, bool
     out.print(VisibleText.lines(text));
   }
 
-  /** Returns the most letters that a line of a table should have: scripts get whole lines. */
+  /** Returns the maximum line length of a table, which is unlimited for scripts. */
   public int width() {
     return isOfProcess && isTerminal("/dev/stdout") ? WIDTH : Integer.MAX_VALUE;
   }
 
-  /** Returns whether a person sees results on a screen. */
+  /** Returns whether results go to a terminal. */
   public boolean isScreen() {
     return isOfProcess && isTerminal("/dev/stdout");
   }
 
   /**
-   * The size of a screen, in letters.
+   * The size of a screen.
    *
-   * @param height of all lines
-   * @param width of a line
+   * @param height in lines
+   * @param width in characters
    */
   public record Size(int height, int width) {}
 
@@ -99,7 +99,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean isWatched, bool
     }
   }
 
-  /** Shows lines in place of all that the screen has. */
+  /** Replaces the screen's content with these lines. */
   public void show(List<String> lines) {
     StringBuilder text = new StringBuilder("\u001b[H");
     lines.forEach(line -> text.append(VisibleText.line(line)).append("\u001b[K\n"));
@@ -107,19 +107,19 @@ public record Terminal(PrintStream out, PrintStream err, boolean isWatched, bool
     out.flush();
   }
 
-  /** Returns whether a line could not be printed, since nobody reads results any more. */
+  /** Returns whether a write has failed because the output is closed. */
   public boolean isUnread() {
     return out.checkError();
   }
 
-  /** Runs the action when nobody reads results any more, also when there are none to print. */
+  /** Runs the action when the output is closed, even if nothing is being printed. */
   public void onUnread(Runnable action) {
     if (isOfProcess) {
       StandardOutput.onUnread(action);
     }
   }
 
-  /** Shows a text that the next one takes the place of, for who watches; an empty one ends that. */
+  /** Overwrites the progress line on a terminal. An empty string erases it. */
   void showProgress(String text) {
     if (isWatched) {
       err.print("\r" + VisibleText.line(text) + "\u001b[K");
@@ -127,7 +127,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean isWatched, bool
     }
   }
 
-  /** Prints a line of errors or remarks. */
+  /** Prints a line to standard error. */
   public void complain(String line) {
     err.print(VisibleText.lines(line) + '\n');
     err.flush();

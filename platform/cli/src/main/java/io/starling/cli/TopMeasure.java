@@ -3,7 +3,7 @@ package io.starling.cli;
 import java.util.Locale;
 import java.util.Map;
 
-/** What traffic can be sorted by. */
+/** The sort keys for traffic. */
 public enum TopMeasure {
   CALLS,
   EVENTS,
@@ -24,13 +24,13 @@ public enum TopMeasure {
     return row.get(key()) instanceof Number number ? number.longValue() : 0;
   }
 
-  /** Returns the value for people. */
+  /** Formats the value for display. */
   public String text(Map<?, ?> row) {
     long value = of(row);
     return switch (this) {
       case TIME -> row.containsKey(EVENTS.key()) ? time(value) : perCall(value, CALLS.of(row));
       case BYTES, MEMORY -> size(value);
-      // Octets wait for a client, calls for a procedure.
+      // A client's queue is in bytes, and a procedure's in calls.
       case QUEUE -> row.containsKey(EVENTS.key()) ? size(value) : count(value);
       case CALLS, EVENTS, ERRORS, DROPS -> count(value);
     };

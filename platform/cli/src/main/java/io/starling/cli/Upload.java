@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts the documents of realms into parts that fit into messages, while they are read. */
+/** Splits realm documents into parts that fit into messages, while the file is read. */
 public final class Upload implements RealmFile.Listener {
 
-  /** About the most characters of a part: fewer than any router takes that has large realms. */
+  /** A part's approximate size in characters, below the limit of any router with large realms. */
   public static final int PART = 256 << 10;
 
-  /** Gets the parts, each before the next one is read. */
+  /** Receives each part before the next one is read. */
   @FunctionalInterface
   public interface Receiver {
 
     /**
-     * Takes a part.
+     * Receives a part.
      *
-     * @param last the realm that is complete with it; null when more follow
+     * @param last the realm that this part completes; null if more parts follow
      */
     void take(Map<String, @Nullable Object> part, RealmFile.@Nullable Realm last);
   }
@@ -38,7 +38,7 @@ public final class Upload implements RealmFile.Listener {
   }
 
   @Override
-  @SuppressWarnings("unchecked") // Made here.
+  @SuppressWarnings("unchecked") // This method creates the lists.
   public void item(String list, @Nullable Object item) {
     int more = Json.write(item).length();
     if (length + more > size && !part.isEmpty()) {
