@@ -72,15 +72,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of a request: who makes it, what it asks for, what came of it. Each step ends in the next
- * one or in an answer.
+ * Serves one request: login, action and response. Each step either starts the next one or responds.
  *
- * <p>Threads: one at a time; it moves from the loop of the connection to that of the session.
+ * <p>Threads: one at a time; it moves from the connection's loop to the session's.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // Each step tells of its failure itself.
+@SuppressWarnings("FutureReturnValueIgnored") // Each step reports its own failure.
 final class ApiRequest {
 
-  /** What requests are served with. */
+  /** The services that requests use. */
   record Services(
       Door door,
       TokenIssuer tokens,
@@ -90,10 +89,10 @@ final class ApiRequest {
 
   private static final Logger LOG = LoggerFactory.getLogger(ApiRequest.class);
 
-  /** The first status of errors that are not the client's own (RFC 9110, section 15.6). */
+  /** The lowest server error status (RFC 9110, section 15.6). */
   private static final int FIRST_OF_SERVERS = 500;
 
-  /** What may be asked for again without harm (RFC 9110, section 9.2.1). */
+  /** The safe methods, which clients can retry (RFC 9110, section 9.2.1). */
   private static final Set<HttpMethod> HARMLESS =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
@@ -120,13 +119,13 @@ final class ApiRequest {
   private SignatureCheck.@Nullable Delivery delivery;
   private boolean hasReadBody;
 
-  /** What was asked for is done: whatever fails now, only the answer is lost. */
+  /** Whether the action has succeeded. A later failure only loses the response. */
   private boolean isDone;
 
   /**
-   * Makes one, while the exchange is being handled.
+   * Captures the request. Call it during the handler call.
    *
-   * @throws ApiError when it cannot be served
+   * @throws ApiError if the request cannot be served
    */
   ApiRequest(
       Services services,
@@ -150,7 +149,7 @@ final class ApiRequest {
         responder.withAnswered(
             status -> {
               workBudget.end();
-              request.put("body", null); // It counts no more, and an answer may flow for hours.
+              request.put("body", null); // No longer charged, and a response can stream for hours.
               responder.answered().accept(status);
             });
     this.operation = operation;
@@ -162,7 +161,7 @@ final class ApiRequest {
     names.put("request", request);
   }
 
-  /** Serves it. */
+  /** Verifies any signature, logs in, and runs the action. */
   void begin() {
     if (!(endpoint.security() instanceof Security.Signed(SignatureCheck check))) {
       logIn();
@@ -230,7 +229,7 @@ final class ApiRequest {
             });
   }
 
-  /** Serves a request that needs nobody. */
+  /** Runs the action, which either needs no login or has one already. */
   void answerAtOnce() {
     if (isLarge) {
       stepElsewhere(this::act);
@@ -239,12 +238,12 @@ final class ApiRequest {
     }
   }
 
-  /** Does the next step on an event loop, unless it turns out to take long. */
+  /** Runs a step on the event loop, and moves it to a worker thread if it takes too long. */
   private void step(Runnable next) {
     workBudget.beginShort();
     try {
       attempt(next);
-    } catch (WorkBudget.TakesLong _) { // It has only made values, which are made again.
+    } catch (WorkBudget.TakesLong _) { // It has no side effects yet, so it can start over.
       stepElsewhere(next);
     }
   }
@@ -483,7 +482,7 @@ final class ApiRequest {
   private void forward(Action.Forward forward) {
     byte[] octets = body == null ? new byte[0] : body.octets();
     boolean isUnchanged = Forwarding.isAsItComes(operation);
-    // An answer that is read here is needed whole, though only its head may be wanted.
+    // If the gateway reads the response, it needs the body even for a HEAD request.
     HttpMethod asked = isUnchanged || !method.equals(HttpMethod.HEAD) ? method : HttpMethod.GET;
     HttpExchange exchange = responder.exchange();
     Forwarding.Came came =
@@ -501,7 +500,7 @@ final class ApiRequest {
     SentSecrets secrets =
         new SentSecrets(
             () -> services.secrets().apply(endpoint.realm()), forward.headers(), sent.headers());
-    // What is packed is read more slowly here, and cannot be searched for secrets.
+    // A compressed response is slower to read, and cannot be searched for secrets.
     if (!isUnchanged || (forward.headers() != null && secrets.exist())) {
       sent.headers().set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.IDENTITY);
     }
@@ -571,12 +570,12 @@ final class ApiRequest {
     fail(login.challenged(errorOf(failure)));
   }
 
-  /** Returns what the client is told of a failure; the log has the gateway's own. */
+  /** Converts a failure to the client's error. The gateway's own bugs are logged. */
   private ApiError errorOf(Throwable failure) {
     return ApiError.of(failure, internalError(), bug -> log("a request failed", bug));
   }
 
-  // ---------------------------------------------------------------------------- answers
+  // ---------------------------------------------------------------------------- responses
 
   private void outcome(CallOutcome outcome) {
     Map<String, @Nullable Object> told =
@@ -620,10 +619,10 @@ final class ApiRequest {
   }
 
   /**
-   * Answers.
+   * Builds and sends the response.
    *
-   * @param conditions throws what the request lacks, if that is why there is no answer
-   * @param otherwise is told when the specification is why
+   * @param conditions throws if a missing request value has caused the failure
+   * @param otherwise the error to send if the specification has caused it
    */
   private void respond(Runnable answer, Runnable conditions, ApiError otherwise) {
     try {
@@ -645,9 +644,7 @@ final class ApiRequest {
     responder.refuse(told.isDone() && wouldBeRepeated(told) ? told.asSuccess() : told);
   }
 
-  /**
-   * Returns whether clients would take an error for a reason to ask again, and that would do harm.
-   */
+  /** Returns whether clients would retry after this error, and so repeat an unsafe action. */
   private boolean wouldBeRepeated(ApiError error) {
     return error.status() >= FIRST_OF_SERVERS
         && (operation.action() instanceof Action.Publish || !HARMLESS.contains(method));

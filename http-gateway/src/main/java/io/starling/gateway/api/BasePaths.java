@@ -41,9 +41,7 @@ final class BasePaths {
     return path.segments().stream().takeWhile(segment -> !segment.equals(PathPattern.ANY));
   }
 
-  /**
-   * Returns whether the realm can have a base path: it has it already, or nothing is in the way.
-   */
+  /** Returns whether the realm already has this base path, or it overlaps no other realm's. */
   boolean allowsBase(PathPattern base) {
     String start = fixedStart(base);
     return own.contains(start) || !(isBelowOthers(start) || isAboveOthers(start));

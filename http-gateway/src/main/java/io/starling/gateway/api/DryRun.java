@@ -31,7 +31,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells without a node what a specification does with a request, and what is wrong with it.
+ * Validates specifications and simulates requests, without a node.
  *
  * <p>Threads: none of its own.
  */
@@ -44,14 +44,14 @@ final class DryRun {
   /**
    * Reads specifications.
    *
-   * @param text as in a file
-   * @throws IllegalArgumentException with all faults
+   * @param text the content of a file
+   * @throws IllegalArgumentException with all errors
    */
   DryRun(String text) {
     this.specifications = ParsedDocuments.offline(new ApiKind(), text).contents();
   }
 
-  /** Returns what would have APIs do what they do where they seem to come from. */
+  /** Returns a hint for each API that seems to come from Bondy and sets no compatibility. */
   List<String> hints() {
     return specifications.stream()
         .filter(api -> Compatibility.isUndecided(api.document().get()))
@@ -72,10 +72,10 @@ final class DryRun {
   record Request(String method, String target, HttpHeaders headers, String body) {}
 
   /**
-   * Tells what would be done.
+   * Describes the action that a request would run.
    *
-   * @param result what a procedure would return; null when only the call is of interest
-   * @throws IllegalArgumentException when the request is not served; the text says why
+   * @param result the procedure's assumed result; null to omit the response
+   * @throws IllegalArgumentException with the reason, if the request would be refused
    */
   Map<String, @Nullable Object> of(Request request, @Nullable Map<String, ?> result) {
     try {

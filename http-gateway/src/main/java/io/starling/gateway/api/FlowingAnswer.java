@@ -21,15 +21,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of a service that goes to the client as it comes, and as fast as the client takes it.
+ * Streams an upstream response to the client, with back-pressure.
  *
- * <p>Threads: confined to the loop of the request.
+ * <p>Threads: confined to the request's loop.
  */
 final class FlowingAnswer implements AnswerReader {
 
   private static final byte[] NOTHING = {};
 
-  /** For streams of events, which may be silent: TCP finds out when the service is gone. */
+  /** The timeout for event streams, which can be idle. TCP detects a dead service. */
   private static final Duration LONG = Duration.ofDays(1);
 
   private final Responder responder;
@@ -42,15 +42,15 @@ final class FlowingAnswer implements AnswerReader {
   private boolean hasBegun;
   private boolean isEvents;
 
-  /** When the service had its last turn: the time of a slow client is not its own. */
+  /** When the last write completed, so that a slow client does not cause an upstream timeout. */
   private long heard;
 
   private @Nullable CompletableFuture<Boolean> latest;
 
   /**
-   * Makes one that has not begun.
+   * Creates a relay that has not begun.
    *
-   * @param silenceMax how long the service may say nothing
+   * @param silenceMax the upstream's idle timeout
    */
   FlowingAnswer(
       Responder responder,
@@ -65,17 +65,17 @@ final class FlowingAnswer implements AnswerReader {
     this.silenceMax = silenceMax;
   }
 
-  /** Returns whether the client has the head of the answer. */
+  /** Returns whether the response's head has been sent to the client. */
   boolean hasBegun() {
     return hasBegun;
   }
 
-  /** Returns what is done when the client has all that they have asked for: the head may do. */
+  /** Completes when the client needs no more of the response, which happens for HEAD. */
   CompletableFuture<Void> enough() {
     return enough;
   }
 
-  /** Takes what asks nothing of the body. */
+  /** Accepts a response for streaming if the specification does not need its body. */
   @Override
   public boolean takes(int status, HttpHeaders headers) {
     if (secrets.concern(status)) {
@@ -93,7 +93,7 @@ final class FlowingAnswer implements AnswerReader {
                   Bodies.JSON)
               : null;
     } catch (ExpressionException | IllegalArgumentException unfit) {
-      head = null; // It is told when the answer is whole.
+      head = null; // The error is reported when the buffered response is complete.
     }
     return head != null;
   }
@@ -139,9 +139,9 @@ final class FlowingAnswer implements AnswerReader {
   }
 
   /**
-   * Ends it.
+   * Ends the response.
    *
-   * @param isWhole whether the service has said all
+   * @param isWhole whether the upstream response was complete; otherwise the connection is aborted
    */
   void end(boolean isWhole) {
     if (isWhole) {

@@ -7,7 +7,7 @@ import io.starling.settings.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The services that requests may be forwarded to. */
+/** Settings for the {@code forward} action. */
 public record ForwardSettings(
     @Key(
             fallback = "[]",

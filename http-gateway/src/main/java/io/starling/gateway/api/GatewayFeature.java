@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The HTTP API gateway, and the files that are served beside its APIs. */
+/** The HTTP API gateway and its static files. */
 public final class GatewayFeature implements Feature {
 
   static final Metrics METRICS = new Metrics("starling.gateway");
@@ -59,10 +59,10 @@ public final class GatewayFeature implements Feature {
   private final HttpGateway gateway;
 
   /**
-   * Makes it.
+   * Creates the feature.
    *
-   * @param taken paths that listeners serve themselves, with all below them
-   * @param tracer records requests
+   * @param taken path prefixes that the listeners serve themselves
+   * @param tracer traces requests
    */
   public GatewayFeature(
       GatewaySettings settings, FeatureContext node, Collection<String> taken, Tracer tracer) {
@@ -146,9 +146,9 @@ public final class GatewayFeature implements Feature {
   }
 
   /**
-   * Loads the files that the configuration names.
+   * Loads the configured specification files.
    *
-   * @throws FeatureException when a file cannot be read or has faults
+   * @throws FeatureException if a file is unreadable or invalid
    */
   @Override
   public void start(Router router) {

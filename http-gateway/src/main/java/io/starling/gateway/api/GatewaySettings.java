@@ -9,7 +9,7 @@ import io.starling.settings.Key;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the HTTP API gateway serves, and to whom. */
+/** The settings of the HTTP API gateway. */
 public record GatewaySettings(
     @Key(
             fallback = "[]",
@@ -29,7 +29,7 @@ public record GatewaySettings(
         List<FilesSettings> files)
     implements DoorSettings.Owner {
 
-  /** Returns the longest answer of a service that a specification reads or changes. */
+  /** Returns the size limit for upstream responses that a specification reads or changes. */
   public ByteSize answerSize() {
     ByteSize chosen = forward.answerSize();
     return chosen == null ? bodySize : chosen;

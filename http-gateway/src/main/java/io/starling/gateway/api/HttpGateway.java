@@ -53,7 +53,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP API gateway: serves what specifications say, for those who may.
+ * The HTTP API gateway, which authenticates requests and serves them as specifications define.
  *
  * <pre>{@code
  * HttpGateway gateway = new HttpGateway(surroundings);
@@ -67,25 +67,26 @@ public final class HttpGateway implements AutoCloseable {
   static final Set<String> METHODS =
       Set.of("DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT");
 
-  /** The first status of errors that are not the client's own (RFC 9110, section 15.6). */
+  /** The lowest server error status (RFC 9110, section 15.6). */
   private static final int FIRST_OF_SERVERS = 500;
 
-  /** What headers may take that a specification makes for who only asks for the methods. */
+  /** The memory limit for evaluating the headers of an OPTIONS response. */
   private static final long HEADERS_MAX = 1 << 20;
 
   /**
-   * What it works with.
+   * The gateway's dependencies.
    *
    * @param isTaken whether listeners serve a path themselves
    * @param isShared whether another feature may serve a path for any realm
    * @param outbound where requests may be forwarded to
-   * @param descriptions what is known of a procedure of a realm; may be empty, and may wait
+   * @param descriptions returns a procedure's description, by realm and URI; may be empty, and may
+   *     block
    * @param documents stores specifications
    * @param secrets the named secrets that a realm can use
-   * @param door by which requests come in
-   * @param bodySize the longest body of a request, whatever a specification says
-   * @param answerSize the longest answer of a service that a specification reads
-   * @param tracer records requests
+   * @param door admits requests and provides their sessions
+   * @param bodySize the maximum request body, regardless of the specification
+   * @param answerSize the maximum upstream response that a specification can read
+   * @param tracer traces requests
    * @param losses counts the webhooks that are refused
    */
   public record Surroundings(
@@ -116,7 +117,7 @@ public final class HttpGateway implements AutoCloseable {
   private final Traffic traffic;
   private final Tracer tracer;
 
-  /** Makes it, with the specifications that are kept; {@link #addTo} follows. */
+  /** Loads the stored specifications. Call {@link #addTo} next. */
   public HttpGateway(Surroundings surroundings) {
     this.door = surroundings.door();
     this.bodySize = surroundings.bodySize();
@@ -164,7 +165,7 @@ public final class HttpGateway implements AutoCloseable {
     this.traffic = new Traffic(specifications::endpoints);
   }
 
-  /** Returns a realm, or the only one whose name differs from a name in case only, as in Bondy. */
+  /** Finds a realm by name. As in Bondy, case is ignored if that leaves exactly one match. */
   private static @Nullable Uri realm(SecurityDirectory directory, Uri name) {
     if (directory.realm(name) != null) {
       return name;
@@ -181,7 +182,7 @@ public final class HttpGateway implements AutoCloseable {
     return upstreamsByRealm.computeIfAbsent(realm, _ -> upstreams.withOwnConnections());
   }
 
-  /** Closes a realm's connections to services, so that a new realm of its name inherits none. */
+  /** Closes a realm's upstream connections, so that a new realm with its name inherits none. */
   void realmRemoved(Uri realm) {
     Upstreams removed = upstreamsByRealm.remove(realm);
     if (removed != null) {
@@ -196,7 +197,7 @@ public final class HttpGateway implements AutoCloseable {
   /**
    * Serves all paths of a listener that have no route.
    *
-   * @param rootFiles are served at the paths that no API has
+   * @param rootFiles static files for the paths that no API serves
    */
   public HttpRoutes addTo(HttpRoutes routes, @Nullable FileDirectory rootFiles) {
     ServedPaths paths = new ServedPaths(routes, specifications, rootFiles);
@@ -224,7 +225,7 @@ public final class HttpGateway implements AutoCloseable {
       if (match != null) {
         access.matched(match.place().endpoint());
       }
-      // In development mode, the door would refuse the way back from an OpenID provider.
+      // In development mode, the door would refuse the redirect back from an OpenID provider.
       boolean opensPage = match != null && Login.opensPage(exchange, match.place().endpoint());
       if (!opensPage && !door.admits(exchange)) {
         return;
@@ -286,7 +287,7 @@ public final class HttpGateway implements AutoCloseable {
     }
   }
 
-  /** Records a request, which all that follows then belongs to. */
+  /** Starts the request's span, and makes it the parent of all later work. */
   private Span trace(HttpExchange exchange, Target target, Endpoint endpoint) {
     HttpHeaders headers = exchange.headers();
     String method = exchange.method().name();
@@ -386,22 +387,22 @@ public final class HttpGateway implements AutoCloseable {
     return best;
   }
 
-  /** Returns why services cannot be connected to now, by host and port. */
+  /** Returns the connection error of each unreachable upstream, by host and port. */
   public Map<String, String> lostServices() {
     return upstreams.lost();
   }
 
-  /** Returns how many answers of services were longer than may be read. */
+  /** Returns the number of upstream responses that exceeded the size limit. */
   public long answersTooLong() {
     return upstreams.tooLong();
   }
 
-  /** Counts requests by the paths of specifications. */
+  /** Returns the request counters. */
   public Traffic traffic() {
     return traffic;
   }
 
-  /** Closes the connections to services. */
+  /** Closes the upstream connections. */
   @Override
   public void close() {
     upstreamsByRealm.values().forEach(Upstreams::close);

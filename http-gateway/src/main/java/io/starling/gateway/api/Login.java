@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a request logs in to the realm.
  *
- * @param endpoint that it wants
- * @param loginUrl where a browser goes instead of getting 401; null for other requests
+ * @param endpoint the requested endpoint
+ * @param loginUrl where a browser is redirected instead of getting 401; null for other requests
  */
 record Login(Credential credential, Origin origin, Endpoint endpoint, @Nullable URI loginUrl) {
 
   private static final Expression OWN_METHOD = new Expression.Path(List.of("request", "method"));
 
   /**
-   * Reads what a request says of who makes it.
+   * Reads a request's credentials.
    *
-   * @throws ApiError when it does not say it in the way that the endpoint wants
+   * @throws ApiError if they are not of the kind that the endpoint requires
    */
   static Login of(Endpoint endpoint, HttpExchange exchange) {
     Uri realm = endpoint.realm();
@@ -82,7 +82,7 @@ record Login(Credential credential, Origin origin, Endpoint endpoint, @Nullable 
             && (name.equalsIgnoreCase("GET") || name.equalsIgnoreCase("HEAD")));
   }
 
-  /** Returns the header {@code Authorization} of a scheme; another scheme is none. */
+  /** Returns the {@code Authorization} header if it uses this scheme, and otherwise null. */
   static @Nullable String having(String scheme, @Nullable String authorization) {
     return authorization != null
             && authorization.regionMatches(true, 0, scheme + " ", 0, scheme.length() + 1)
@@ -98,7 +98,7 @@ record Login(Credential credential, Origin origin, Endpoint endpoint, @Nullable 
             && (oidc.provider().isEmpty() || oidc.provider().equals(provider)));
   }
 
-  /** Returns an error that tells a client that has to log in how. */
+  /** Adds {@code WWW-Authenticate} to a 401 error, or redirects a browser to its login. */
   ApiError challenged(ApiError error) {
     return challenged(error, endpoint, loginUrl);
   }

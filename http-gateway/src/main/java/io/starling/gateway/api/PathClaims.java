@@ -15,15 +15,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which API serves which path. A path that several claim belongs to the one that is there for
- * longest. That happens when nodes that did not reach each other have each loaded one; otherwise
- * the second one is refused when it is loaded.
+ * Decides which API serves which path. If several claim a path, the oldest wins. That happens only
+ * if nodes have loaded them during a network partition. Otherwise the second load is refused.
  *
  * <p>Threads: filled by one, then safe for all.
  */
 final class PathClaims {
 
-  /** Bounds the time for one API, in which others wait; that is some hundredths of a second. */
+  /** Bounds the check of one API, which blocks other changes, to some tens of milliseconds. */
   private static final int STEPS_MAX = 1_000_000;
 
   private record Claim(String host, Place place) {}
@@ -31,11 +30,11 @@ final class PathClaims {
   /**
    * A path that an API does not get.
    *
-   * @param owner the endpoint that has it; null when it crosses too many to find out
+   * @param owner the endpoint that has it; null if the search reached its step limit
    */
   record Taken(PathPattern path, @Nullable Endpoint owner) {
 
-    /** Tells it to people, who learn whose it is only when they administer that realm. */
+    /** Describes the conflict. The owner is named only to administrators of its realm. */
     String told(Scope scope) {
       if (owner == null) {
         return "the path " + path + " overlaps too many paths of other realms";
@@ -76,9 +75,9 @@ final class PathClaims {
   }
 
   /**
-   * Gives an API the paths that no other has.
+   * Gives an API the paths that are still free.
    *
-   * @return which ones it does not get
+   * @return the paths that it does not get
    */
   List<Taken> add(Specification specification) {
     List<Claim> own = new ArrayList<>();
@@ -104,7 +103,7 @@ final class PathClaims {
     return taken;
   }
 
-  /** Returns what is served without some of the APIs. */
+  /** Returns a copy without the given APIs. */
   PathClaims without(Set<Specification.Key> some) {
     PathClaims rest = new PathClaims();
     served.forEach(
@@ -117,13 +116,12 @@ final class PathClaims {
     return rest;
   }
 
-  /** Returns whether an API serves a path, whatever the names in it are called. */
+  /** Returns whether an API serves a path, ignoring the names of its parameters. */
   boolean has(Specification.Key key, String host, PathPattern path) {
     return served.getOrDefault(key, List.of()).stream()
         .anyMatch(claim -> claim.host.equals(host) && claim.place.pattern().isLike(path));
   }
 
-  /** Returns what requests are matched with. */
   PathTable table() {
     return table;
   }

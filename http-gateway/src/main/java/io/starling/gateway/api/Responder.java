@@ -30,11 +30,11 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a request.
+ * Sends the response to one request.
  *
- * @param access has the id of the request, for people who compare the answer with a log
- * @param mediaType of values, unless the answer says another
- * @param answered is told the status
+ * @param access has the request id, which links the response to the log
+ * @param mediaType the default media type of bodies
+ * @param answered called with the response's status
  */
 record Responder(
     HttpExchange exchange,
@@ -51,7 +51,6 @@ record Responder(
     return access.id();
   }
 
-  /** Returns the same with somebody else who is told the status. */
   Responder withAnswered(IntConsumer other) {
     return new Responder(exchange, access, mediaType, other, cors);
   }
@@ -61,17 +60,16 @@ record Responder(
   }
 
   /**
-   * Answers as a specification says.
+   * Responds as a specification defines.
    *
-   * @param status where it says none
-   * @throws ExpressionException when something is missing
+   * @param status the default status
+   * @throws ExpressionException if an expression refers to a missing value
    */
   void respond(Reply reply, Context context, int status) {
     boolean isPost = exchange.method().equals(HttpMethod.POST);
     respond(Rendered.of(reply, context, new Rendered.Manner(status, isPost, mediaType)));
   }
 
-  /** Answers. */
   void respond(Rendered answer) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
@@ -83,17 +81,15 @@ record Responder(
     send(response);
   }
 
-  /** Answers with a value. */
   void answer(Answer answer) {
     send(answer.response());
   }
 
-  /** Answers that a request is not served. */
   void refuse(ApiError error) {
     send(error.answer().response());
   }
 
-  /** Returns what a client is told of an error that its specification says nothing of. */
+  /** Converts a WAMP error to the default HTTP error, for operations without {@code on_error}. */
   static ApiError errorOf(CallOutcome.Failure failure, int status) {
     boolean hasText = !failure.args().isEmpty() && failure.args().getFirst() instanceof String;
     Map<String, List<String>> headers =
@@ -110,10 +106,10 @@ record Responder(
   }
 
   /**
-   * Answers to OPTIONS, which needs no login.
+   * Responds to OPTIONS, which needs no login.
    *
-   * @param declared what a specification says of it, of which the headers count, if they can be
-   *     made; null for nothing
+   * @param declared the {@code options} operation, or null; only its headers are used, if they can
+   *     be evaluated
    */
   void allow(Set<String> methods, @Nullable Operation declared, Context context) {
     HttpHeaders headers = headers(declared, context);
@@ -134,7 +130,7 @@ record Responder(
     }
   }
 
-  /** Begins an answer whose body follows in pieces. */
+  /** Begins a streamed response. */
   void begin(Rendered head) {
     HttpResponse response =
         new DefaultHttpResponse(
@@ -148,7 +144,7 @@ record Responder(
     exchange.respond(response);
   }
 
-  /** Adds what all answers have, and counts it. */
+  /** Adds the headers that all responses have, and reports the status. */
   private void complete(HttpResponse response) {
     LoginCookieHeaders.removeFrom(response.headers());
     cors.applyTo(response.headers(), exchange.headers());

@@ -10,15 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A call that is made again while no callee gets it, after pauses that grow: the service may be
- * about to come back. A call that a callee has got is never repeated, whatever it answers: it may
- * pass on the error of a call of its own, which nobody got.
+ * Retries a call with exponential backoff while it reaches no callee, because the service may be
+ * restarting. A delivered call is never retried, whatever its error: the callee may be passing on
+ * the error of an undelivered call of its own.
  *
  * <p>Threads: one at a time.
  */
 final class RetriedCall {
 
-  /** The most retries, with pauses of half a minute in all. */
+  /** The pauses between this many retries add up to about half a minute. */
   private static final long RETRIES_MAX = 10;
 
   private static final Duration PAUSE_MIN = Duration.ofMillis(100);
@@ -31,17 +31,17 @@ final class RetriedCall {
   private volatile boolean isAwaited = true;
 
   /**
-   * Makes one.
+   * Prepares a call.
    *
-   * @param call makes the call once
-   * @param loop on which it is made again
+   * @param call makes one attempt
+   * @param loop runs the retries
    */
   RetriedCall(Supplier<CompletableFuture<CallOutcome>> call, Executor loop) {
     this.call = call;
     this.loop = loop;
   }
 
-  /** Nobody waits for the outcome any more: the call is not made again. */
+  /** Stops retrying, because the client has disconnected. */
   void abandon() {
     isAwaited = false;
   }

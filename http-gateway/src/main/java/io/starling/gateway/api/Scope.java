@@ -2,14 +2,14 @@ package io.starling.gateway.api;
 
 import io.starling.wamp.uri.Uri;
 
-/** Says which realms a caller may administer. */
+/** The realms that a caller may administer. */
 @FunctionalInterface
 interface Scope {
 
-  /** All realms and all paths, which the master realm administers. */
+  /** The master realm's scope: all realms and all paths. */
   Scope NODE = ofNode(any -> true);
 
-  /** Some realms, and all paths. */
+  /** Returns a scope of the given realms and all paths. */
   static Scope ofNode(Scope realms) {
     return new Scope() {
       @Override
@@ -24,10 +24,9 @@ interface Scope {
     };
   }
 
-  /** Returns whether they may administer a realm. */
   boolean contains(Uri realm);
 
-  /** Returns whether they may take paths that leave nothing to other realms. */
+  /** Returns whether the caller may claim paths that could block other realms. */
   default boolean hasAllPaths() {
     return false;
   }

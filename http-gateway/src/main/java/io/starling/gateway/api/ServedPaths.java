@@ -29,7 +29,8 @@ record ServedPaths(
     if (match != null) {
       return match.place().endpoint().realm().equals(realm);
     }
-    // A loop cannot look for the file. A path beside the API's own is more likely the service's.
+    // An event loop cannot check the file. A path with the same first segment is probably the
+    // service's.
     return rootFiles != null && !firstSegment(to).equals(firstSegment(from));
   }
 

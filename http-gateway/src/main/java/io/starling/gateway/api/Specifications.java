@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The specifications that are served. Each is an entry of the store.
  *
- * <p>Threads: safe for all. Requests read a table that is replaced as a whole, so those under way
- * end as they began.
+ * <p>Threads: safe for all. The path table is replaced as a whole, so a change does not affect
+ * requests in progress.
  */
 final class Specifications implements DocumentHandler<Specification> {
 
@@ -66,7 +66,7 @@ final class Specifications implements DocumentHandler<Specification> {
   private volatile State state = new State(Map.of(), new PathClaims());
 
   /**
-   * Serves what a store has, whichever node has written it.
+   * Serves the stored specifications, whichever node has written them.
    *
    * @param deleted is called with each API that is deleted
    */
@@ -149,7 +149,6 @@ final class Specifications implements DocumentHandler<Specification> {
     }
   }
 
-  /** Returns what requests are matched with. */
   PathTable table() {
     return state.claims.table();
   }
@@ -298,7 +297,7 @@ final class Specifications implements DocumentHandler<Specification> {
   }
 
   /**
-   * Returns those of other realms that have the id and paths of an API: it has got another realm.
+   * Returns other realms' APIs with the same id and overlapping paths: the API has changed realms.
    */
   private static List<Specification> movedTo(Specification read, State present, Scope scope) {
     return present
@@ -309,10 +308,7 @@ final class Specifications implements DocumentHandler<Specification> {
         .toList();
   }
 
-  /**
-   * Returns the paths that may leave nothing to other realms, but for those that an API has
-   * already.
-   */
+  /** Returns an error for each new path that could block other realms. */
   private Stream<String> masterOnlyPaths(Specification read, PathClaims present) {
     return read.places().stream()
         .map(PathTable.Place::pattern)

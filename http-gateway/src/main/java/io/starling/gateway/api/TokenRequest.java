@@ -27,11 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A request for a token, or to end one (RFC 6749 and 7009). Passwords are judged as those of any
- * login: by a session.
+ * A request to issue or revoke a token (RFC 6749 and 7009). Passwords are checked by opening a
+ * session, as for any login.
  *
- * <p>Threads: made while the exchange is being handled, then it has a thread of its own, which
- * waits.
+ * <p>Threads: created during the handler call; then runs on its own virtual thread, which blocks.
  */
 final class TokenRequest {
 
@@ -119,9 +118,9 @@ final class TokenRequest {
             : Map.of());
   }
 
-  // ---------------------------------------------------------------------------- who asks
+  // ---------------------------------------------------------------------------- client login
 
-  /** Returns the client, which has proven who it is. */
+  /** Authenticates the client, and returns its id. */
   private String client() {
     String client =
         claims().stream().map(this::login).filter(Objects::nonNull).findFirst().orElse(null);
@@ -133,7 +132,7 @@ final class TokenRequest {
     return client;
   }
 
-  /** Returns what the client says of itself, in each way that it may be read. */
+  /** Returns the client's credentials, in each possible decoding. */
   private List<Credential> claims() {
     String basic = Login.having("Basic", authorization);
     if (basic != null) {
@@ -150,7 +149,7 @@ final class TokenRequest {
             + " form");
   }
 
-  /** Returns the name of who logs in; null when the router refuses that. */
+  /** Returns the authid, or null if the router refuses the login. */
   private @Nullable String login(Credential credential) {
     try {
       return sessions.session(credential, origin).join().authid();
@@ -181,7 +180,7 @@ final class TokenRequest {
     throw new OAuthException("invalid_request", name + " is missing or repeated");
   }
 
-  // ---------------------------------------------------------------------------- what for
+  // ---------------------------------------------------------------------------- grants
 
   private Map<String, Object> issued(String client, Map<?, ?> form) {
     String grant = text(form, "grant_type");

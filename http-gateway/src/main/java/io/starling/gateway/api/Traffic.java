@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Counts requests by the paths of specifications, never by what clients write. What a specification
- * no longer has is forgotten with it.
+ * Counts requests per specification path, never per client-supplied path. The counters of a removed
+ * path are dropped.
  *
  * <p>Threads: safe for all.
  */
@@ -22,13 +22,13 @@ public final class Traffic {
   private static final int CLASSES = 6;
 
   /**
-   * The requests of a path so far.
+   * The counters of one path.
    *
-   * @param realm of the specification
-   * @param api the id of the specification
-   * @param path as it stands there, with the base path
-   * @param byClass the number of answers whose status begins with 2, 3, 4 and 5, at these places
-   * @param times how long they have taken
+   * @param realm the API's realm
+   * @param api the API's id
+   * @param path as written in the specification, with the base path
+   * @param byClass the number of responses, indexed by the status's first digit
+   * @param times the requests' durations
    */
   public record Row(
       String realm, String api, String path, List<Long> byClass, DurationHistogram times) {}
@@ -48,7 +48,7 @@ public final class Traffic {
   private final Supplier<Stream<Endpoint>> served;
 
   /**
-   * Counts nothing yet.
+   * Creates empty counters.
    *
    * @param served the paths of all specifications
    */

@@ -4,17 +4,17 @@ import io.starling.router.port.ValueMemory;
 import java.util.function.LongConsumer;
 
 /**
- * What a request has taken of memory, and by that how long it takes: an event loop does a little
- * and leaves the rest to other threads.
+ * Charges a request's memory, and uses the amount as an estimate of CPU time. An event loop does
+ * only short work, and leaves the rest to worker threads.
  *
  * <p>Threads: one at a time.
  */
 final class WorkBudget implements LongConsumer {
 
-  /** What is made in about a millisecond. */
+  /** Building this many bytes of values takes about a millisecond. */
   private static final long SHORT = 1 << 20;
 
-  /** An event loop has other clients: what it was doing is to begin anew elsewhere. */
+  /** Aborts a step on an event loop, so that it can restart on a worker thread. */
   static final class TakesLong extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -32,28 +32,28 @@ final class WorkBudget implements LongConsumer {
     this.memory = memory;
   }
 
-  /** What follows is done by an event loop. */
+  /** Starts a step on an event loop, with a limit. */
   void beginShort() {
     left = SHORT;
     isShort = true;
   }
 
-  /** What follows is done by a thread that may take its time. */
+  /** Starts a step on a worker thread, without a limit. */
   void beginLong() {
     left = Long.MAX_VALUE;
     isShort = false;
   }
 
-  /** Returns whether an event loop is at it. */
+  /** Returns whether the current step runs on an event loop. */
   boolean isShort() {
     return isShort;
   }
 
   /**
-   * Takes memory.
+   * Charges memory.
    *
-   * @throws TakesLong when that is too much for an event loop
-   * @throws ValueMemory.Refusal when that is too much for the node
+   * @throws TakesLong if the step exceeds the limit for an event loop
+   * @throws ValueMemory.Refusal if the node's memory limit is reached
    */
   @Override
   public void accept(long bytes) {
@@ -64,12 +64,12 @@ final class WorkBudget implements LongConsumer {
     memory.accept(bytes);
   }
 
-  /** Returns the memory alone, for what others make for the request. */
+  /** Returns the memory account without the work limit, for values that other code builds. */
   ValueMemory.Share memory() {
     return memory;
   }
 
-  /** The request is answered. */
+  /** Releases the memory after the response. */
   void end() {
     memory.close();
   }

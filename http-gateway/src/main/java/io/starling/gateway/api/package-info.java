@@ -1,16 +1,16 @@
 /**
- * The HTTP API gateway: documents say which request does what in WAMP.
+ * The HTTP API gateway: specifications map HTTP requests to WAMP actions.
  *
  * <pre>
  *   document --SpecificationReader--> Specification --PathTable--> Endpoint   when it is loaded
- *   request  --PathTable--> Endpoint --Exchange--> Action --> Reply --> answer   each time
+ *   request  --PathTable--> Endpoint --ApiRequest--> Action --> Reply --> response   per request
  * </pre>
  *
- * <p>Start here: {@link io.starling.gateway.api.HttpGateway}, the front door; {@code
- * SpecificationReader}, which finds all faults before the first customer does; {@code ApiRequest},
- * the way of a request.
+ * <p>Start here: {@link io.starling.gateway.api.HttpGateway}, the entry point; {@code
+ * SpecificationReader}, which finds all errors at load time; {@code ApiRequest}, which serves one
+ * request.
  *
- * <p>Threads: what was read is immutable. A request is served on event loops and waits nowhere.
+ * <p>Threads: specifications are immutable. Requests never block an event loop.
  */
 @NullMarked
 package io.starling.gateway.api;

@@ -23,15 +23,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes of expressions what a message of WAMP has. */
+/** Evaluates expressions to the URI, options and payload of a WAMP message. */
 public final class Arguments {
 
   public static final String TIMEOUT = "timeout";
 
-  /** The options of calls that have a meaning here. */
+  /** The supported call options. */
   public static final Set<String> OF_CALLS = Set.of(TIMEOUT, "disclose_me", "rkey");
 
-  /** Those of events. */
+  /** The supported publish options. */
   public static final Set<String> OF_EVENTS =
       Stream.concat(Stream.of("exclude_me", "disclose_me", "retain"), ReceiverLists.NAMES.stream())
           .collect(Collectors.toUnmodifiableSet());
@@ -68,7 +68,7 @@ public final class Arguments {
         : callOptions(options).withTimeoutMillis(millis(usualTimeout.valueIn(context)));
   }
 
-  /** Reads the options of a call, of which any may be missing. */
+  /** Reads call options, which are all optional. */
   public static CallOptions callOptions(Map<String, ?> options) {
     return CallOptions.DEFAULT
         .withTimeoutMillis(options.containsKey(TIMEOUT) ? millis(options.get(TIMEOUT)) : 0)
@@ -81,7 +81,7 @@ public final class Arguments {
     return publishOptions(map("options", arguments.options(), context));
   }
 
-  /** Reads the options of an event, of which any may be missing. */
+  /** Reads publish options, which are all optional. */
   public static PublishOptions publishOptions(Map<String, ?> options) {
     return PublishOptions.DEFAULT
         .withAcknowledge(true)
@@ -100,7 +100,7 @@ public final class Arguments {
     }
   }
 
-  /** Reads a time limit. */
+  /** Parses a timeout to milliseconds. */
   public static long millis(@Nullable Object timeout) {
     return Durations.of(timeout, ChronoUnit.MILLIS)
         .map(TimeUnit.MILLISECONDS::convert)
@@ -111,7 +111,7 @@ public final class Arguments {
                         + " quotes"));
   }
 
-  /** Returns how often a call is made again; what is no number is none, as in Bondy. */
+  /** Returns the number of retries. As in Bondy, a value that is not a number means 0. */
   public static long retries(Expression said, Context context) {
     return said.valueIn(context) instanceof Number number ? number.longValue() : 0;
   }
@@ -153,7 +153,9 @@ public final class Arguments {
     };
   }
 
-  /** Returns a value; null when the request lacks it and the expression is one tag alone. */
+  /**
+   * Evaluates an expression. A missing value yields null, except inside a literal object or list.
+   */
   private static @Nullable Object given(Expression expression, Context context) {
     boolean isWritten =
         expression instanceof Expression.Members || expression instanceof Expression.Elements;
@@ -167,7 +169,7 @@ public final class Arguments {
     }
   }
 
-  /** Returns a value for maps that have no null. */
+  /** Replaces null with an empty string, for maps that reject null. */
   public static Object orEmpty(@Nullable Object value) {
     return value == null ? "" : value;
   }

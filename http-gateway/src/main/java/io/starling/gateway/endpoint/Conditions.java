@@ -16,16 +16,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an answer wants of the request alone. A request that lacks it is refused before anything is
- * done, because it could not be answered afterwards.
+ * The parts of a response that depend only on the request. They are checked before the action runs,
+ * because the response could not be built afterwards.
  *
- * @param status of the answer, when the request alone decides on it; else null
+ * @param status the status expression if it depends only on the request; otherwise null
  */
 public record Conditions(List<Expression> parts, @Nullable Expression status) {
 
   private static final List<String> ACTION = List.of("action");
 
-  /** A path of two names, such as {@code request.method}, always leads somewhere. */
+  /** A path of two names, such as {@code request.method}, always has a value. */
   private static final int ALWAYS_THERE = 2;
 
   public static Conditions of(Reply reply) {
@@ -52,14 +52,14 @@ public record Conditions(List<Expression> parts, @Nullable Expression status) {
         collect(pipe.source(), parts);
         pipe.steps().forEach(step -> step.arguments().forEach(it -> collect(it, parts)));
       }
-      case Path _, Below _ -> {} // Known when it is done.
+      case Path _, Below _ -> {} // Known only after the action.
     }
   }
 
   /**
-   * Looks whether a request has it all.
+   * Checks that a request has all required values.
    *
-   * @throws ExpressionException when it lacks something, or wants a status that there is not
+   * @throws ExpressionException if a value is missing, or the status is invalid
    */
   public void check(Context context) {
     for (Expression part : parts) {

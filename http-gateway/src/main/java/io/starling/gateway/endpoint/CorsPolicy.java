@@ -6,7 +6,7 @@ import io.starling.kit.endpoint.Cors;
 import java.util.List;
 import java.util.Locale;
 
-/** How the gateway opens a response to pages of other origins. */
+/** The CORS headers that the gateway adds to a response. */
 public enum CorsPolicy {
   /** Any page can read it, but not with a login that the browser adds. */
   OPEN,

@@ -9,14 +9,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a path serves.
+ * One path of an API, with its operations.
  *
- * @param specification the id of the specification that it is of
- * @param realm whose procedures are called
- * @param path as it stands in the specification, with the base path: for metrics and messages
- * @param statusCodes of errors
+ * @param specification the API's id
+ * @param realm the realm whose procedures are called
+ * @param path as written in the specification, with the base path; for metrics and messages
+ * @param statusCodes the HTTP statuses of errors
  * @param operations by method
- * @param languages that answers can have, at least one
+ * @param languages the response languages, at least one
  */
 public record Endpoint(
     String specification,
@@ -30,19 +30,19 @@ public record Endpoint(
     Map<String, Operation> operations) {
 
   /**
-   * What bodies may be.
+   * The media types of bodies.
    *
    * @param accepts of requests
-   * @param provides of answers
+   * @param provides of responses
    */
   public record Media(List<String> accepts, List<String> provides) {}
 
   /**
-   * What a method does.
+   * What one HTTP method of a path does.
    *
-   * @param onError null for the gateway's own answer
-   * @param conditions what the answer to a result wants of the request
-   * @param bodyMax the longest body, in octets
+   * @param onError null for the default error response
+   * @param conditions the request values that {@code onResult} needs
+   * @param bodyMax the maximum request body, in bytes
    */
   public record Operation(
       Action action,
@@ -53,20 +53,20 @@ public record Endpoint(
       long bodyMax,
       Passing passing) {}
 
-  /** How an answer is made of what came. */
+  /** The expressions that build a response. */
   public record Reply(
       @Nullable Expression status, Expression headers, Expression body, @Nullable Expression uri) {}
 
-  /** What is done. */
+  /** An operation's action. */
   public sealed interface Action {
 
-    /** Nothing, as for OPTIONS. */
+    /** No action, as for OPTIONS. */
     record None() implements Action {}
 
     /** Passes the request to a path that another feature serves. */
     record Alias(String path) implements Action {}
 
-    /** Answers by itself. */
+    /** A static response. */
     record Fixed(Expression headers, Expression body) implements Action {}
 
     /** An action that passes arguments to a procedure. */
@@ -79,7 +79,7 @@ public record Endpoint(
     /**
      * Calls a procedure.
      *
-     * @param retries how often it is called again while no callee gets the call
+     * @param retries the number of retries while the call reaches no callee
      */
     record Call(Expression procedure, Arguments arguments, Expression retries)
         implements Invoking {}
@@ -105,7 +105,7 @@ public record Endpoint(
     record Publish(Expression topic, Arguments arguments) implements Action {}
 
     /**
-     * Sends the request to an HTTP service. What is null goes as it came.
+     * Forwards the request to an HTTP service. A null expression leaves that part unchanged.
      *
      * @param passed the client's headers that the service gets even if the action has {@code
      *     headers}
@@ -131,20 +131,19 @@ public record Endpoint(
         CorsPolicy cors)
         implements Action {
 
-      /** Returns whether nobody asks for more of the body than its octets. */
+      /** Returns whether the action has no expression that could need the parsed body. */
       public boolean takesAnyBody() {
         return path == null && query == null && headers == null && body == null;
       }
     }
 
     /**
-     * Issues or ends tokens.
+     * An OAuth 2 endpoint.
      *
-     * @param hasPasswords whether clients may ask for tokens with the passwords of users
+     * @param hasPasswords whether the password grant is allowed
      */
     record Token(Kind kind, boolean hasPasswords) implements Action {
 
-      /** What a path does with tokens. */
       public enum Kind {
         ISSUE,
         REVOKE,
@@ -165,37 +164,37 @@ public record Endpoint(
         specification, realm, path, security, schemes, media, languages, statusCodes, operations);
   }
 
-  /** Returns whether it is about tokens, which all APIs of a realm have in common. */
+  /** Returns whether it is an OAuth or OpenID path, which a realm's APIs can share. */
   public boolean isOfTokens() {
     return operations.values().stream()
         .anyMatch(it -> it.action() instanceof Action.Token || it.action() instanceof Action.Alias);
   }
 
-  /** What goes with a call or an event. */
+  /** The options and payload of a call or a publication. */
   public record Arguments(Expression options, Expression args, Expression kwargs) {}
 
-  /** Who may. */
+  /** How clients authenticate. */
   public sealed interface Security {
 
-    /** Everybody, as an anonymous client of the realm. */
+    /** No login. Requests act as an anonymous client of the realm. */
     record Open() implements Security {}
 
     /**
-     * Who has a token.
+     * An OAuth 2 bearer token.
      *
-     * @param tokenPath where clients get one, below the base path
-     * @param revokePath where they end one
-     * @param hasPasswords whether they may ask for one with the password of a user
+     * @param tokenPath the path that issues tokens, below the base path
+     * @param revokePath the path that revokes them
+     * @param hasPasswords whether the password grant is allowed
      */
     record OAuth2(String tokenPath, String revokePath, boolean hasPasswords) implements Security {}
 
-    /** Who has a password. */
+    /** HTTP Basic authentication. */
     record Basic() implements Security {}
 
-    /** Who has a ticket, which stands in a header of this name. */
+    /** A ticket in the named header. */
     record ApiKey(String header) implements Security {}
 
-    /** The sender of a webhook, who signs each request. */
+    /** A webhook signature on each request. */
     record Signed(SignatureCheck check) implements Security {}
 
     /**

@@ -30,7 +30,7 @@ import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the requests of services, and answers of theirs. */
+/** Builds upstream requests, and turns upstream responses into responses for the client. */
 public final class Forwarding {
 
   private static final int FIRST_OF_ERRORS = 400;
@@ -45,15 +45,15 @@ public final class Forwarding {
 
   private Forwarding() {}
 
-  /** Returns the body of the service as it came. */
+  /** Returns the expression for the unchanged upstream body. */
   public static Expression untouched() {
     return new Expression.Path(BODY_OF_RESULT);
   }
 
   /**
-   * A request as it came.
+   * The client's original request.
    *
-   * @param rest the part of the path that {@code [...]} stands for
+   * @param rest the part of the path that {@code [...]} matches
    * @param headers as {@link ProxyHeaders#of} returns them
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -90,7 +90,7 @@ public final class Forwarding {
     }
   }
 
-  /** Makes a request of one that came. */
+  /** Builds the upstream request. */
   public static Upstreams.Request request(Action.Forward forward, Context context, Came came) {
     HttpHeaders headers = ProxyHeaders.toService(forward, context, came.headers);
     Expression other = otherBody(forward, headers, came.headers);
@@ -109,7 +109,7 @@ public final class Forwarding {
         (int) Math.min(10, retries(forward.retries(), context)));
   }
 
-  /** Returns what a service gets in place of the body that came; null when it gets that. */
+  /** Returns the expression that replaces the request body, or null to forward it unchanged. */
   private static @Nullable Expression otherBody(
       Action.Forward forward, HttpHeaders sent, HttpHeaders came) {
     boolean isOfSameType =
@@ -129,7 +129,7 @@ public final class Forwarding {
     }
     if (said.valueIn(context) instanceof String text && METHOD.matcher(text).matches()) {
       HttpMethod method = HttpMethod.valueOf(text.toUpperCase(Locale.ROOT));
-      if (!method.equals(HttpMethod.CONNECT)) { // Its answer is a tunnel.
+      if (!method.equals(HttpMethod.CONNECT)) { // It would open a tunnel.
         return method;
       }
     }
@@ -148,7 +148,7 @@ public final class Forwarding {
     throw new ExpressionException("retries must be a number of at least 0");
   }
 
-  /** Returns a body that a specification says, and has the headers fit it. */
+  /** Evaluates and serializes a body, and adjusts the headers to it. */
   private static byte[] said(Expression body, Context context, HttpHeaders headers) {
     Object value = context.written(body.valueIn(context));
     headers.remove(HttpHeaderNames.CONTENT_ENCODING);
@@ -165,9 +165,9 @@ public final class Forwarding {
     };
   }
 
-  // ---------------------------------------------------------------------------- answers
+  // ---------------------------------------------------------------------------- responses
 
-  /** Returns what a client is told when there is no answer of the service. */
+  /** Returns the error for an upstream request that got no usable response. */
   public static ApiError refusal(@Nullable Throwable failure) {
     return switch (failure) {
       case TimeoutException _ ->
@@ -180,8 +180,8 @@ public final class Forwarding {
   }
 
   /**
-   * Returns whether the service has done what it was asked for. Who is redirected has to ask
-   * elsewhere, unless only the answer is there (RFC 9110, section 15.4.4).
+   * Returns whether the service has performed the action. Of the redirects, only 303 means that
+   * (RFC 9110, section 15.4.4).
    */
   public static boolean isDone(Upstreams.Response response) {
     return response.status() / 100 == 2 || response.status() == 303;
@@ -210,14 +210,12 @@ public final class Forwarding {
     return new Upstreams.Response(response.status(), headers, response.body());
   }
 
-  /** Returns what a specification says of an answer; null for nothing. */
+  /** Returns the reply that the specification defines for an upstream status, or null. */
   public static @Nullable Reply reply(Operation operation, int status) {
     return isError(status) ? operation.onError() : operation.onResult();
   }
 
-  /**
-   * Returns what a client is told of an error of the service that its specification cannot tell.
-   */
+  /** Returns the fallback for an upstream error whose specified response cannot be built. */
   public static ApiError errorOf(Upstreams.Response response) {
     return new ApiError(
         response.status(), "bad_gateway", "the service responded with " + response.status());
@@ -227,7 +225,7 @@ public final class Forwarding {
     return new ApiError(502, "bad_gateway", text);
   }
 
-  /** Returns what expressions can ask of an answer. */
+  /** Returns the values of an upstream response that expressions can read. */
   public static Map<String, Object> facts(Upstreams.Response response, LongConsumer memory) {
     Map<String, Object> facts = new HashMap<>();
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -243,15 +241,13 @@ public final class Forwarding {
     return facts;
   }
 
-  /**
-   * Returns whether answers of an operation ask nothing of the request or of the service's answer.
-   */
+  /** Returns whether all of an operation's replies pass the upstream response through. */
   public static boolean isAsItComes(Operation operation) {
     Reply onError = operation.onError();
     return isAsItComes(operation.onResult()) && (onError == null || isAsItComes(onError));
   }
 
-  /** Returns whether a reply asks nothing of the answer, which need not be read then. */
+  /** Returns whether a reply passes the upstream response through, so that it can be streamed. */
   public static boolean isAsItComes(Reply reply) {
     Expression status = reply.status();
     return isUntouched(reply.body())
@@ -260,7 +256,7 @@ public final class Forwarding {
         && (status == null || status.isConstant());
   }
 
-  /** Returns whether a reply makes anything of the service's body, other than passing it on. */
+  /** Returns whether a reply reads the upstream body, instead of only passing it on. */
   static boolean readsBody(@Nullable Reply reply) {
     return reply != null
         && ((!isUntouched(reply.body()) && needsBody(reply.body()))
@@ -273,7 +269,7 @@ public final class Forwarding {
     return part != null && (part.needs(BODY_OF_RESULT) || part.needs(BODY_OF_ERROR));
   }
 
-  /** Returns whether a 206 or 304 of the service would still be one for the client. */
+  /** Returns whether an upstream 206 or 304 would reach the client unchanged. */
   static boolean passesPartialResponse(Reply onResult) {
     return (onResult.status() == null || onResult.status().equals(STATUS_OF_RESULT))
         && isUntouched(onResult.body())
@@ -285,7 +281,7 @@ public final class Forwarding {
         && (path.names().equals(BODY_OF_RESULT) || path.names().equals(BODY_OF_ERROR));
   }
 
-  /** Makes the answer: that of the service, but for what the specification says otherwise. */
+  /** Builds the client's response from the upstream one, with the specification's overrides. */
   public static Rendered answer(
       @Nullable Reply reply, Context context, Upstreams.Response response, String mediaType) {
     HttpHeaders headers = ProxyHeaders.toClient(response.headers());

@@ -9,7 +9,7 @@ final class Language {
 
   private Language() {}
 
-  /** Returns the one that a client likes best; the first one when it likes none. */
+  /** Returns the client's preferred language, or the first one if none matches. */
   static String best(@Nullable String accepted, List<String> languages) {
     String first = languages.isEmpty() ? "en" : languages.getFirst();
     if (accepted == null) {

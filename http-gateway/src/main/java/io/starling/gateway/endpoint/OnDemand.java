@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object whose members are made when an expression asks for them, because most never are.
+ * A map whose values are computed lazily, because expressions read few of them.
  *
  * <p>Threads: one at a time.
  */
@@ -17,14 +17,14 @@ public final class OnDemand extends AbstractMap<String, @Nullable Object> {
   private final Set<String> names;
   private final Function<String, @Nullable Object> maker;
 
-  /** What has been asked for, or was put in. */
+  /** The values that were computed or put. */
   private final Map<String, @Nullable Object> made = new HashMap<>(8);
 
   /**
-   * Makes one.
+   * Creates a lazy map.
    *
-   * @param names of the members that it has without any being put in
-   * @param maker makes one of these, at most once
+   * @param names the keys whose values are computed
+   * @param maker computes a value, at most once per key
    */
   public OnDemand(Set<String> names, Function<String, @Nullable Object> maker) {
     this.names = names;

@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A path that requests are matched with: {@code /users/:id/files/[...]}.
+ * A path pattern, such as {@code /users/:id/files/[...]}.
  *
- * @param segments each a word, or {@link #ANY} for one that has a name
- * @param names of the segments that have one, in order
- * @param isOpen whether everything below belongs to it
+ * @param segments each a literal, or {@link #ANY} for a parameter
+ * @param names the parameters' names, in order
+ * @param isOpen whether it also matches all paths below it
  */
 public record PathPattern(List<String> segments, List<String> names, boolean isOpen) {
 
-  /** Stands for any one segment; no word of a path has a slash. */
+  /** Marks a parameter. No literal segment contains a slash. */
   public static final String ANY = "/";
 
   public static final String REST = "[...]";
@@ -23,10 +23,10 @@ public record PathPattern(List<String> segments, List<String> names, boolean isO
   public static final int SEGMENTS_MAX = 64;
 
   /**
-   * Reads a path, of which parts between brackets may be left out.
+   * Parses a path, whose parts in brackets are optional.
    *
-   * @return all that it stands for
-   * @throws IllegalArgumentException when it is malformed
+   * @return all of its variants
+   * @throws IllegalArgumentException if it is malformed
    */
   public static List<PathPattern> parse(String path) {
     boolean isOpen = path.endsWith(REST);
@@ -37,10 +37,7 @@ public record PathPattern(List<String> segments, List<String> names, boolean isO
     return variants(closed).stream().map(variant -> of(variant, isOpen)).distinct().toList();
   }
 
-  /**
-   * Returns all texts that a text with optional parts between brackets stands for, the longest
-   * first.
-   */
+  /** Expands the optional parts in brackets to all variants, the longest first. */
   public static Set<String> variants(String text) {
     Set<String> found = new LinkedHashSet<>();
     expand(text, found);
@@ -108,12 +105,12 @@ public record PathPattern(List<String> segments, List<String> names, boolean isO
             .allMatch(i -> segments.get(i).equals(ANY) || segments.get(i).equals(path.get(i)));
   }
 
-  /** Returns whether its first segment is a word. */
+  /** Returns whether its first segment is a literal. */
   public boolean beginsWithWord() {
     return !segments.isEmpty() && !segments.getFirst().equals(ANY);
   }
 
-  /** Returns whether another path takes the same requests. */
+  /** Returns whether another pattern matches the same requests. */
   public boolean isLike(PathPattern other) {
     return segments.equals(other.segments) && isOpen == other.isOpen;
   }

@@ -16,9 +16,8 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the endpoint of a request in a tree of segments. Words win over {@code :name}, and that
- * over {@code [...]}, from left to right; where the way of a word leads nowhere the others are
- * tried.
+ * Finds a request's endpoint in a trie of path segments. From left to right, a literal wins over
+ * {@code :name}, and that wins over {@code [...]}. The search backtracks from a dead end.
  *
  * <p>Threads: filled by one, then immutable and safe for all.
  */
@@ -28,10 +27,10 @@ public final class PathTable {
   public static final String ANY_HOST = "_";
 
   /**
-   * What was found.
+   * A matched route.
    *
-   * @param values of the names in the path, in order
-   * @param rest the segments below an open path
+   * @param values the path parameters' values, in order
+   * @param rest the segments that {@code [...]} has matched
    */
   public record Match(Place place, List<String> values, List<String> rest) {}
 
@@ -48,7 +47,7 @@ public final class PathTable {
     private List<Place> places = List.of();
     private List<Place> open = List.of();
 
-    /** Whose places are here and below, when they are all of one realm. */
+    /** The realm that owns all routes in this subtree, unless {@code isShared} is set. */
     private @Nullable Uri realm;
 
     private boolean isShared;
@@ -95,7 +94,7 @@ public final class PathTable {
 
   private final Map<String, Node> hosts = new HashMap<>();
 
-  /** The paths of all hosts that have a name, for who wants a path of any host. */
+  /** The routes of all named hosts, for the conflict check of an API without a host. */
   private final Node named = new Node();
 
   private final BiPredicate<Endpoint, String> answers;
@@ -114,7 +113,7 @@ public final class PathTable {
     this.answers = answers;
   }
 
-  /** Adds an endpoint; {@link #conflict} tells before whether it may be. */
+  /** Adds an endpoint. Check {@link #conflict} first. */
   public void add(String host, Place place) {
     add(hosts.computeIfAbsent(host, _ -> new Node()), place);
     if (!host.equals(ANY_HOST)) {
@@ -155,9 +154,9 @@ public final class PathTable {
   // ---------------------------------------------------------------------------- requests
 
   /**
-   * Finds what serves a request.
+   * Finds the route for a request.
    *
-   * @param segments of the path, decoded, without empty ones at the end
+   * @param segments the decoded path segments, without trailing empty ones
    */
   public @Nullable Match find(String host, String scheme, List<String> segments) {
     return find(host, new Search(scheme, segments, false));
@@ -201,9 +200,9 @@ public final class PathTable {
   }
 
   /**
-   * What is looked for.
+   * A route query.
    *
-   * @param isLoose whether words match in any case, and places of any scheme
+   * @param isLoose whether case and scheme are ignored
    */
   private record Search(String scheme, List<String> segments, boolean isLoose) {
 
@@ -262,7 +261,7 @@ public final class PathTable {
 
   // ---------------------------------------------------------------------------- conflicts
 
-  /** How many nodes of other realms may be looked at: a path with names may cross all of them. */
+  /** Limits the nodes of other realms that a check visits, because a parameter matches them all. */
   public static final class Steps {
     private int left;
 
@@ -270,15 +269,15 @@ public final class PathTable {
       left = most;
     }
 
-    /** Returns whether there were too few, so that nothing is known of the last place. */
+    /** Returns whether the limit was exceeded, so that the last check has no valid result. */
     public boolean areUsedUp() {
       return left < 0;
     }
   }
 
   /**
-   * Finds who serves requests already that a new place would take: of another realm any of them, so
-   * that nobody takes what belongs to others; of the same realm those of the same path.
+   * Returns an endpoint that conflicts with a new route, or null. Any overlap with another realm is
+   * a conflict, so that no realm takes another's requests. Within a realm, only the same path is.
    */
   public @Nullable Endpoint conflict(String host, Place added, Steps steps) {
     Node own = hosts.get(host);
@@ -288,9 +287,9 @@ public final class PathTable {
   }
 
   /**
-   * Looks at a node and below.
+   * Searches a subtree.
    *
-   * @param isExact whether the way to the node is that of the new pattern, word by word
+   * @param isExact whether the node's path equals the new pattern so far
    */
   private static @Nullable Endpoint conflict(
       Node node, Place added, int at, boolean isExact, Steps steps) {
@@ -334,7 +333,7 @@ public final class PathTable {
     return null;
   }
 
-  /** Finds the same path, where nobody else has any. */
+  /** Finds the same path in a subtree that only the new route's realm uses. */
   private static @Nullable Endpoint same(Node start, Place added, int from) {
     Node node = start;
     for (String segment : added.pattern.segments().subList(from, added.pattern.segments().size())) {

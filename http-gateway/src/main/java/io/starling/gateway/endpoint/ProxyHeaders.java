@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Decides which headers pass between a client and a service (RFC 9110, section 7.6). */
 public final class ProxyHeaders {
 
-  /** What belongs to one connection (RFC 9110, section 7.6.1). */
+  /** The hop-by-hop headers (RFC 9110, section 7.6.1). */
   private static final List<AsciiString> OF_ONE_HOP =
       Stream.of(
               "connection",
@@ -39,7 +39,7 @@ public final class ProxyHeaders {
               "transfer-encoding",
               "upgrade",
               "expect",
-              // What Netty says of a stream of HTTP/2.
+              // Netty adds these to HTTP/2 requests.
               "x-http2-stream-id",
               "x-http2-scheme",
               "x-http2-path",

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
  * default}. If {@code /shop/items/1} was forwarded to {@code /api/items/1}, then the service's
  * {@code /api} is the gateway's {@code /shop}.
  *
- * @param scheme that the client has used, which a service may put before its own address
- * @param path that the client has sent
- * @param target that the service has got, without its base path
+ * @param scheme the client's scheme, which a service may put before its own address
+ * @param path the client's path
+ * @param target the upstream request's target, without the service's base path
  * @param isServed whether the gateway serves a path to this realm's clients
  */
 public record Relocation(
@@ -21,7 +21,7 @@ public record Relocation(
 
   private static final Pattern URL = Pattern.compile("(?i)(?:(https?):)?//([^/?#]*+)(.*)");
 
-  /** Browsers take what follows for a host. */
+  /** Browsers would read what follows as a host. */
   private static final Pattern TWO_SLASHES = Pattern.compile("/[/\\\\\\s]");
 
   /** Returns the location for the client. One that the gateway would not serve is unchanged. */

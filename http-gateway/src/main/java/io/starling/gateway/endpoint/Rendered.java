@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** An answer as a specification says it. */
+/** A response that was built from a specification's expressions. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record Rendered(int status, HttpHeaders headers, byte[] body) {
 
@@ -29,10 +29,10 @@ public record Rendered(int status, HttpHeaders headers, byte[] body) {
   private static final int NO_CONTENT = 204;
   private static final int FIRST_OF_ERRORS = 400;
 
-  /** Whose answers end with their headers (RFC 9110, section 6.4.1). */
+  /** The statuses whose responses have no body (RFC 9110, section 6.4.1). */
   private static final Set<Integer> WITHOUT_BODY = Set.of(NO_CONTENT, 205, 304);
 
-  /** What belongs to the connection and the body, and is set with them. */
+  /** Connection and framing headers, which a specification cannot set. */
   private static final Set<String> OF_THE_CONNECTION =
       Set.of(
           "connection",
@@ -44,18 +44,18 @@ public record Rendered(int status, HttpHeaders headers, byte[] body) {
           "upgrade");
 
   /**
-   * How an answer is made.
+   * The defaults for building a response.
    *
-   * @param status where the specification says none
-   * @param isPost whether something may have been made, which has a path of its own
-   * @param mediaType of values, unless the answer says another
+   * @param status the default status
+   * @param isPost whether the request may have created a resource, which gets a {@code Location}
+   * @param mediaType the default media type of the body
    */
   public record Manner(int status, boolean isPost, String mediaType) {}
 
   /**
-   * Makes an answer.
+   * Builds a response.
    *
-   * @throws ExpressionException when something is missing
+   * @throws ExpressionException if an expression refers to a missing value
    */
   public static Rendered of(Reply reply, Context context, Manner manner) {
     Object said = reply.body().valueIn(context);
@@ -73,7 +73,7 @@ public record Rendered(int status, HttpHeaders headers, byte[] body) {
     return new Rendered(status, headers, body(value, headers, manner.mediaType));
   }
 
-  /** Returns the status of an answer, which the body of an error may tell, as in Bondy. */
+  /** As in Bondy, {@code status_code} in an error's body overrides the default status. */
   private static int ofError(@Nullable Object body, int usual) {
     return usual >= FIRST_OF_ERRORS && body instanceof Map<?, ?> told
         ? StatusCodes.orElse(told.get("status_code"), usual)
@@ -81,8 +81,8 @@ public record Rendered(int status, HttpHeaders headers, byte[] body) {
   }
 
   /**
-   * Returns the status that a specification says, or else the usual one: what was asked for is done
-   * already, and a wrong status must not hide the answer.
+   * Evaluates the status, or falls back to the default. The action has already run, so an invalid
+   * status must not cost the response.
    */
   private static int status(@Nullable Expression said, Context context, int usual) {
     try {
@@ -93,15 +93,15 @@ public record Rendered(int status, HttpHeaders headers, byte[] body) {
   }
 
   /**
-   * Returns the headers that a specification says.
+   * Evaluates a specification's headers.
    *
-   * @throws ExpressionException when something is missing, or one cannot have its name
+   * @throws ExpressionException if a value is missing, or a header name is invalid
    */
   public static HttpHeaders headers(Expression said, Context context) {
     return headers(said, said.valueIn(context));
   }
 
-  /** Returns the same for an expression that has been evaluated. */
+  /** Builds the headers from an expression that is already evaluated. */
   static HttpHeaders headers(Expression said, @Nullable Object values) {
     HttpHeaders headers = new DefaultHttpHeaders();
     if (values instanceof Map<?, ?> map) {
@@ -138,7 +138,7 @@ public record Rendered(int status, HttpHeaders headers, byte[] body) {
     return value instanceof Map || value instanceof List ? Json.write(value) : ValueText.of(value);
   }
 
-  /** A text is a JSON text, unless the answer is of another type. */
+  /** Serializes a body. A string is quoted as JSON, unless the response has another media type. */
   private static byte[] body(@Nullable Object value, HttpHeaders headers, String mediaType) {
     if ("".equals(value)) {
       headers.remove(HttpHeaderNames.CONTENT_TYPE);

@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What expressions can ask of a request and of who makes it. */
+/** The values of a request and its user that expressions can read. */
 public final class RequestFacts {
 
-  /** What the object {@code request} has. */
+  /** The members of the object {@code request}. */
   public static final Set<String> OF_REQUEST =
       Set.of(
           "id",
@@ -44,10 +44,10 @@ public final class RequestFacts {
   private RequestFacts() {}
 
   /**
-   * Who sends a request.
+   * The sender of a request.
    *
-   * @param id of the request
-   * @param address of the client; null for Unix sockets
+   * @param id the request id
+   * @param address the client's address; null for Unix sockets
    */
   public record Sender(String id, String method, @Nullable String address, HttpHeaders headers) {
 
@@ -56,7 +56,7 @@ public final class RequestFacts {
     }
   }
 
-  /** Returns the object {@code request}; a body is put in by who reads it. */
+  /** Returns the object {@code request}. The code that parses the body adds it later. */
   public static Map<String, @Nullable Object> request(
       Sender sender, Target target, PathTable.Match match) {
     return new OnDemand(OF_REQUEST, name -> ofRequest(name, sender, target, match));
@@ -103,7 +103,7 @@ public final class RequestFacts {
     return target.port() != 0 ? target.port() : target.scheme().equals("https") ? 443 : 80;
   }
 
-  /** Returns headers by their names in lower case; who asks for one may write it in any case. */
+  /** Returns the headers by lower-case name. Lookups ignore case. */
   static Map<String, String> headers(HttpHeaders sent) {
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     sent.forEach(
@@ -125,9 +125,9 @@ public final class RequestFacts {
   }
 
   /**
-   * Returns what came of a call or an event, by all names that Bondy's specifications have for it.
+   * Returns the outcome of a call or publication, under all names that Bondy uses.
    *
-   * @param id of the request
+   * @param id the request id
    */
   public static Map<String, @Nullable Object> outcome(
       String id, Action action, CallOutcome outcome) {
@@ -156,7 +156,7 @@ public final class RequestFacts {
     return security;
   }
 
-  /** Returns the object {@code security}: what the router has said of the user. */
+  /** Returns the object {@code security}, from the session's WELCOME details. */
   public static Map<String, @Nullable Object> security(Uri realm, ActingSession session) {
     Map<String, Object> welcome = session.welcome();
     Object extra = welcome.get("authextra");

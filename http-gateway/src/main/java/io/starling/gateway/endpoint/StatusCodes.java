@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What HTTP makes of errors of WAMP.
+ * Maps WAMP errors to HTTP statuses.
  *
- * @param byError statuses by the URI of the error
+ * @param byError statuses by error URI
  */
 public record StatusCodes(Map<?, ?> byError) {
 
-  /** What is wrong with a value that is no status. */
+  /** The error message for an invalid status. */
   public static final String FAULT = "status_code must be a number from 200 to 599";
 
   private static final int ACCEPTED = 202;
@@ -27,7 +27,7 @@ public record StatusCodes(Map<?, ?> byError) {
     return orElse(byError.get(error), ErrorStatus.ofGateway(error));
   }
 
-  /** Returns the status of an error of a publication. A sender takes any 2xx for stored. */
+  /** Returns the status of a publication's error. A sender treats any 2xx as stored. */
   public int ofPublication(String error, Map<String, ?> kwargs) {
     return switch (RefusalKind.of(error, kwargs)) {
       case KAFKA_DEFERRED, KAFKA_FAILED -> orElse(byError.get(error), ACCEPTED);
@@ -36,7 +36,7 @@ public record StatusCodes(Map<?, ?> byError) {
     };
   }
 
-  /** Returns a value as the status of an answer, if it is one that an answer can have. */
+  /** Parses a status from 200 to 599, or returns the fallback. */
   static int orElse(@Nullable Object value, int otherwise) {
     long status =
         switch (value) {
@@ -47,7 +47,7 @@ public record StatusCodes(Map<?, ?> byError) {
     return status >= FIRST && status <= LAST ? (int) status : otherwise;
   }
 
-  /** Returns whether an answer can have a value as its status. */
+  /** Returns whether a value is a valid response status. */
   public static boolean isStatus(@Nullable Object value) {
     return orElse(value, 0) != 0;
   }

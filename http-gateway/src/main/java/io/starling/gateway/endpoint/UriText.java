@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Parts of URIs that are made of values (RFC 3986). */
+/** Builds and escapes the parts of URIs (RFC 3986). */
 final class UriText {
 
   private static final String NOT_IN_URIS = "\"<>\\^`{|}";
@@ -29,7 +29,7 @@ final class UriText {
 
   private UriText() {}
 
-  /** Returns a text in which what a URI cannot have is escaped. */
+  /** Percent-encodes the characters that are illegal in a URI. */
   static String escaped(String text) {
     return escaped(
         text.getBytes(UTF_8),
@@ -43,7 +43,7 @@ final class UriText {
     return escaped(octets.getBytes(ISO_8859_1), octet -> octet > ' ' && octet < 0x7F);
   }
 
-  /** Returns a value that stands for itself, whatever separators are in it. */
+  /** Percent-encodes all but unreserved characters, so that the value contains no separators. */
   private static String quoted(String value) {
     return escaped(
         value.getBytes(UTF_8),
@@ -77,10 +77,10 @@ final class UriText {
   }
 
   /**
-   * Returns the target of a forwarded request. Values that are put into a text stay where they are
-   * put: a name with a slash or an ampersand does not lead anywhere else.
+   * Returns the target of a forwarded request. Interpolated values are escaped, so that a slash or
+   * an ampersand in them cannot change the target's structure.
    *
-   * @throws ExpressionException when it is no text, lacks something, or leads out of its own path
+   * @throws ExpressionException if it is not a string, lacks a value, or has a dot segment
    */
   static String target(Action.Forward forward, Context context, Forwarding.Came came) {
     String path =

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Bodies as values, and values as bodies. */
+/** Parses and serializes HTTP bodies. */
 public final class Bodies {
 
   public static final String JSON = "application/json";
@@ -37,7 +37,7 @@ public final class Bodies {
   public static final String FORM = "application/x-www-form-urlencoded";
   private static final String FORM_WITH_FILES = "multipart/form-data";
 
-  /** What a field of a form takes besides its text: each may have a name of its own. */
+  /** The memory overhead of a form field, assuming that each has a different name. */
   private static final long FIELD = Sizes.MEMBER + Sizes.list(1) + 2 * Sizes.text(0);
 
   private static final ThreadLocal<ValueCodec> PACKED =
@@ -45,7 +45,7 @@ public final class Bodies {
 
   private Bodies() {}
 
-  /** Returns whether a type is JSON, or a kind of it. */
+  /** Returns whether a media type is JSON or has the suffix {@code +json}. */
   public static boolean isJson(String mediaType) {
     return mediaType.equals(JSON) || mediaType.endsWith("+json");
   }
@@ -53,15 +53,15 @@ public final class Bodies {
   // ---------------------------------------------------------------------------- requests
 
   /**
-   * Reads a body.
+   * Parses a body.
    *
    * @param contentType the header; empty for JSON
-   * @param memory for what is in it
-   * @throws ApiError when it is malformed
+   * @param memory is charged for the values
+   * @throws ApiError if it is malformed
    */
   public static @Nullable Object read(byte[] octets, String contentType, LongConsumer memory) {
     String mediaType = MediaTypes.withoutParameters(contentType);
-    memory.accept(octets.length); // For the text that it may be, or for a copy.
+    memory.accept(octets.length); // For the decoded string, or for a copy.
     if (mediaType.isEmpty() || isJson(mediaType)) {
       return sound("the body ", () -> Json.read(octets, memory));
     }
@@ -123,8 +123,7 @@ public final class Bodies {
   }
 
   /**
-   * Reads a body with its headers, or takes it for a text when it is malformed: that of a service
-   * is no error.
+   * Decompresses and parses a forwarded body. A malformed one is returned as a string or as bytes.
    */
   public static Object readOrText(byte[] packed, HttpHeaders headers, LongConsumer memory) {
     byte[] octets = packed;
@@ -149,10 +148,10 @@ public final class Bodies {
   }
 
   /**
-   * Reads the fields of a form, however many they are.
+   * Parses a URL-encoded form, with any number of fields.
    *
-   * @param memory for them
-   * @throws ApiError when it is malformed
+   * @param memory is charged for the fields
+   * @throws ApiError if it is malformed
    */
   public static Map<String, @Nullable Object> form(byte[] octets, LongConsumer memory) {
     long separators = IntStream.range(0, octets.length).filter(at -> octets[at] == '&').count();
@@ -164,7 +163,7 @@ public final class Bodies {
     }
   }
 
-  /** Returns an object of fields, in which those that are there more than once are lists. */
+  /** Returns the fields as an object. A repeated field becomes a list. */
   private static Map<String, @Nullable Object> fields(Map<String, ? extends List<?>> all) {
     Map<String, @Nullable Object> fields = LinkedHashMap.newLinkedHashMap(all.size());
     all.forEach(
@@ -172,7 +171,7 @@ public final class Bodies {
     return fields;
   }
 
-  // ---------------------------------------------------------------------------- answers
+  // ---------------------------------------------------------------------------- responses
 
   /** Writes a value as JSON. */
   public static byte[] json(@Nullable Object value) {

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a form with files (RFC 7578). A file is a binary value, whatever is in it, and so is a form
- * within the form. Any other field is read as its own type says, and is a text when it has none.
+ * Parses {@code multipart/form-data} (RFC 7578). Files and nested multipart fields stay binary. Any
+ * other field is parsed by its content type, and is a string if it has none.
  */
 final class MultipartForm {
 
@@ -30,10 +30,10 @@ final class MultipartForm {
   private static final Pattern NAME = parameter("name");
   private static final Pattern FILE_NAME = parameter("filename\\*?");
 
-  /** The most that the headers of a field may have, in octets. */
+  /** Maximum size of a field's headers, in bytes. */
   private static final int HEAD_MAX = 16 << 10;
 
-  /** What a field takes besides its value. */
+  /** The memory overhead of a field. */
   private static final long FIELD = Sizes.MEMBER + Sizes.list(1) + Sizes.text(0);
 
   private final byte[] octets;
@@ -79,7 +79,7 @@ final class MultipartForm {
     }
   }
 
-  /** A boundary has no line end, so that no octet is looked at often. */
+  /** A boundary contains no line break, so this simple search takes linear time. */
   private int find(byte[] wanted, int from) {
     for (int at = from; at <= octets.length - wanted.length; at++) {
       if (octets[at] == wanted[0] && isAt(at, wanted, 0)) {
@@ -89,7 +89,7 @@ final class MultipartForm {
     throw new IllegalArgumentException("ends within a field");
   }
 
-  /** Returns whether a sequence, or the rest of it, stands at a place. */
+  /** Returns whether {@code wanted}, starting at {@code from}, occurs at an index. */
   private boolean isAt(int place, byte[] wanted, int from) {
     int end = place + wanted.length - from;
     return end <= octets.length && Arrays.equals(octets, place, end, wanted, from, wanted.length);
@@ -128,7 +128,7 @@ final class MultipartForm {
     return Pattern.compile("(?i);\\s*" + name + "\\s*=\\s*(?:\"((?:\\\\\"|[^\"])*+)\"|([^;\\s]*))");
   }
 
-  /** Returns a parameter of a header, in which browsers escape some characters as URLs do. */
+  /** Returns a header's parameter, and undoes the percent-encoding that browsers apply. */
   private static @Nullable String parameter(String header, Pattern wanted) {
     Matcher found = wanted.matcher(header);
     if (!found.find()) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Compares media types with what a header allows (RFC 9110, section 12.5.1). */
+/** Content negotiation for media types (RFC 9110, section 12.5.1). */
 public final class Preference {
 
   private static final Pattern QUALITY = Pattern.compile("[qQ]=(?=\\.?[0-9])[01]?(\\.[0-9]*)?");
@@ -13,16 +13,16 @@ public final class Preference {
 
   private Preference() {}
 
-  /** Returns whether a type is among those of a list, in which an asterisk stands for anything. */
+  /** Returns whether a media type matches a list, which can contain wildcards. */
   public static boolean contains(List<String> allowed, String mediaType) {
     return allowed.stream()
         .anyMatch(pattern -> rank(MediaTypes.withoutParameters(pattern), mediaType) >= 0);
   }
 
   /**
-   * Returns the one of several types that {@code Accept} likes best; null when it likes none.
+   * Returns the provided type that {@code Accept} prefers, or null if none is acceptable.
    *
-   * @param accept empty when the client does not say
+   * @param accept empty if the header is missing
    */
   public static @Nullable String best(String accept, List<String> provided) {
     if (accept.isBlank() || accept.equals(ANY)) {
@@ -40,7 +40,7 @@ public final class Preference {
     return best;
   }
 
-  /** Returns what the most exact range says. */
+  /** Returns the quality value of the most specific matching range. */
   private static double weight(String accept, String mediaType) {
     int exactness = -1;
     double weight = 0;
@@ -58,7 +58,7 @@ public final class Preference {
     if (pattern.equals(mediaType)) {
       return 2;
     }
-    if (pattern.equals(ANY) || pattern.equals("*")) { // Old clients of Java write one asterisk.
+    if (pattern.equals(ANY) || pattern.equals("*")) { // Old Java clients send one asterisk.
       return 0;
     }
     return pattern.endsWith("/*")

@@ -12,14 +12,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a request is for.
+ * A request's parsed target.
  *
  * @param host in lower case, without the port
- * @param port of the host; 0 when it names none
- * @param path as it was sent, without a slash at the end
- * @param segments of the path, each decoded: a slash that is escaped belongs to a name
- * @param isText whether all segments are UTF-8. What else they are, a service behind the gateway
- *     may know, which gets them as they were sent.
+ * @param port 0 if the {@code Host} header has none
+ * @param path as it was sent, without a trailing slash
+ * @param segments the decoded path segments; an escaped slash stays inside its segment
+ * @param isText whether all segments are UTF-8. Others can still be forwarded as they were sent.
  * @param queryString as it was sent
  */
 public record Target(
@@ -31,12 +30,11 @@ public record Target(
     boolean isText,
     String queryString) {
 
-  /** Reads a request. */
   public static Target of(HttpExchange exchange) {
     return of(exchange.scheme(), exchange.headers(), exchange.rawPath(), exchange.rawQuery());
   }
 
-  /** Returns the same without an exchange. */
+  /** Parses a target without an exchange. */
   public static Target of(String scheme, HttpHeaders headers, String uri) {
     String octets = new String(uri.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     int query = octets.indexOf('?');
@@ -88,9 +86,9 @@ public record Target(
   }
 
   /**
-   * Returns all values of the parameters of the query.
+   * Returns all values of each query parameter.
    *
-   * @throws ApiError when they are malformed
+   * @throws ApiError if they are malformed
    */
   public Map<String, List<String>> query() {
     try {
@@ -101,9 +99,9 @@ public record Target(
   }
 
   /**
-   * Refuses a path of which a part is asked for that is no text.
+   * Checks the path before an expression reads one of its segments.
    *
-   * @throws ApiError when it is none
+   * @throws ApiError if it is not UTF-8
    */
   public void checkPath() {
     if (!isText) {

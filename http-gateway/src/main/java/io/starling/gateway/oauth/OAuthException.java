@@ -8,21 +8,20 @@ public final class OAuthException extends RuntimeException {
   private final String error;
 
   /**
-   * Makes one.
+   * Creates a refusal.
    *
-   * @param error of the RFC, such as {@code invalid_grant}
+   * @param error the RFC's error code, such as {@code invalid_grant}
    */
   public OAuthException(String error, String text) {
     super(text, null, false, false);
     this.error = error;
   }
 
-  /** Returns the error of the RFC. */
   public String error() {
     return error;
   }
 
-  /** For people. */
+  /** Returns the {@code error_description}. */
   public String text() {
     return String.valueOf(getMessage());
   }

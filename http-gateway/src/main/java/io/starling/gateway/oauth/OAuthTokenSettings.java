@@ -3,7 +3,7 @@ package io.starling.gateway.oauth;
 import io.starling.settings.Key;
 import java.time.Duration;
 
-/** How long the tokens are good that realms issue. */
+/** Lifetimes and limits of the tokens that realms issue. */
 public record OAuthTokenSettings(
     @Key(fallback = "15m", min = "1s", max = "24h", doc = "Lifetime of an access token.")
         Duration accessToken,

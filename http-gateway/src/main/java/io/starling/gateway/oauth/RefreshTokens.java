@@ -32,12 +32,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refresh tokens. Each is good once and brings the next one of its family. When one is used again,
- * somebody has a copy: then the whole family ends (RFC 9700, section 4.14.2), with its access
- * tokens. It also ends with the user's password, and when the user or the client may not have
- * tokens any more.
+ * Rotating refresh tokens. Each can be used once, and yields the next token of its family. Reuse
+ * means that a token was copied, so the whole family is revoked, with its access tokens (RFC 9700,
+ * section 4.14.2). A family also ends when the user's password changes, or when the user or the
+ * client may no longer have tokens.
  *
- * <p>Only hashes of them are kept. Threads: safe for all; changes wait for the store.
+ * <p>Only hashes are stored. Threads: safe for all; changes wait for the store.
  */
 final class RefreshTokens {
 
@@ -52,11 +52,11 @@ final class RefreshTokens {
   private static final Pattern TOKEN = Pattern.compile("([\\w-]{" + ID_BYTES * 4 / 3 + "})\\.");
 
   /**
-   * The tokens of a login.
+   * The tokens of one login.
    *
    * @param started the time of the login
-   * @param hash of the secret in the one that is good; empty for the access tokens of a client
-   *     itself, which cannot be renewed
+   * @param hash the hash of the current token's secret; empty for a client's own access tokens,
+   *     which cannot be renewed
    * @param scope the only groups that its tokens have; empty for all of the user's
    */
   record Family(
@@ -124,7 +124,7 @@ final class RefreshTokens {
     }
   }
 
-  /** A family with the token that is good now. */
+  /** A family with its current token. */
   record Issued(Family family, String token) {}
 
   private final SecurityDirectory directory;
@@ -136,11 +136,11 @@ final class RefreshTokens {
   private final UserRevocations users;
   private final Map<String, Family> families = new ConcurrentHashMap<>();
 
-  /** The families of clients themselves. */
+  /** The families of the client credentials grant. */
   private final Map<Client, Family> clients = new ConcurrentHashMap<>();
 
   /**
-   * Follows what is kept, and the users.
+   * Subscribes to the stored tokens, and to changes of users.
    *
    * @param background runs the changes that follow from other nodes' changes
    */
@@ -181,7 +181,7 @@ final class RefreshTokens {
     endIfRevoked(arrived);
   }
 
-  /** Who is not what they were has to log in again. */
+  /** Ends the families that a change of a user's credentials, status or groups invalidates. */
   private void follow(Change change, SecretStore.Writing writing) {
     if (change instanceof Change.UserChanged user && user.before() != null) {
       boolean isOut = user.locksOut();
@@ -203,7 +203,7 @@ final class RefreshTokens {
     }
   }
 
-  /** Tokens of a client's users do not depend on its password, but on the client. */
+  /** A client's password change spares its users' tokens, but locking the client out ends them. */
   private static boolean isOf(Family family, String name, boolean isOut) {
     return family.username.equals(name) || (isOut && family.client.equals(name));
   }
@@ -226,7 +226,7 @@ final class RefreshTokens {
     revoked.revoke(writing, family.realm, family.id, clock.instant().plus(settings.accessToken()));
   }
 
-  /** Returns the family of the access tokens that a client has for itself. */
+  /** Returns the family of a client's own access tokens, and creates it if necessary. */
   Family ofClientItself(Uri realm, String client) {
     Client name = new Client(realm, client);
     Family present = lasting(name);
@@ -305,10 +305,10 @@ final class RefreshTokens {
   }
 
   /**
-   * Takes a token for the next one.
+   * Exchanges a token for the next one.
    *
    * @param mayGoOn whether the family may still be used
-   * @throws OAuthException when the token is not good
+   * @throws OAuthException if the token is invalid
    */
   Issued use(Uri realm, String token, String client, Predicate<Family> mayGoOn) {
     Issued issued =
@@ -331,9 +331,7 @@ final class RefreshTokens {
     return issued;
   }
 
-  /**
-   * Returns the family of a token of a client, whether it is the one that is good or not; or null.
-   */
+  /** Returns the live family of a client's token, or null. The token's secret is not checked. */
   @Nullable Family find(Uri realm, String token, String client) {
     int dot = token.indexOf('.');
     Family family = dot < 0 ? null : families.get(token.substring(0, dot));
@@ -408,7 +406,7 @@ final class RefreshTokens {
         || users.covers(family.realm, family.username, family.started);
   }
 
-  /** Ends the families whose revocation was made without knowing them. */
+  /** Ends the families that were revoked by a node that did not know them yet. */
   private void endIfRevoked(Collection<Family> candidates) {
     List<Family> late = candidates.stream().filter(this::isRevoked).toList();
     if (late.isEmpty()) {
@@ -435,7 +433,6 @@ final class RefreshTokens {
         .log("cannot end revoked logins, so their access tokens stay valid until they expire");
   }
 
-  /** Ends a family. */
   void end(Family family) {
     secrets.change(
         writing -> {

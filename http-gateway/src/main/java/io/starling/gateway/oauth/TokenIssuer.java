@@ -30,17 +30,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues, renews and revokes the tokens of realms. An access token is a JWT that the realm's key
- * has signed (RFC 9068); who has one logs in to WAMP by {@code oauth2} as well.
+ * Issues, renews and revokes the tokens of realms. An access token is a JWT that is signed with the
+ * realm's key (RFC 9068). It also works for the WAMP login method {@code oauth2}.
  *
  * <p>Threads: safe for all; waits for the store.
  */
 public final class TokenIssuer {
 
-  /** The group of clients, which ask for tokens. */
+  /** The group of OAuth clients. */
   public static final String CLIENTS = AccessTokens.CLIENTS;
 
-  /** The group of users, whom clients ask tokens for. */
+  /** The group of users for whom clients can request tokens. */
   public static final String OWNERS = "resource_owners";
 
   /**
@@ -59,7 +59,7 @@ public final class TokenIssuer {
   private final OAuthTokenSettings settings;
   private final Clock clock;
 
-  /** Takes up the refresh tokens that were kept. */
+  /** Loads the stored refresh tokens. */
   public TokenIssuer(
       SecurityDirectory directory,
       RealmKeys keys,
@@ -97,22 +97,22 @@ public final class TokenIssuer {
     return found == null ? null : found.user(username);
   }
 
-  /** Returns a token for a client itself. */
+  /** Issues an access token for the client credentials grant. */
   public Map<String, Object> forClient(Uri realm, String client, Set<String> asked) {
     Set<String> scope = narrowed(realm, client, Set.of(), asked);
     return accessToken(refreshTokens.ofClientItself(realm, client), scope);
   }
 
-  /** Tokens for a user who has logged in at a client. */
+  /** Issues tokens for the password grant. */
   public Map<String, Object> forUser(Uri realm, String username, String client, Set<String> asked) {
     Set<String> scope = narrowed(realm, username, Set.of(), asked);
     return with(refreshTokens.issue(realm, username, client, scope), scope);
   }
 
   /**
-   * New tokens for a refresh token. A narrower scope applies only to the access token.
+   * Exchanges a refresh token for new tokens. A narrower scope applies only to the access token.
    *
-   * @throws OAuthException when it is not good
+   * @throws OAuthException if the token is invalid
    */
   public Map<String, Object> renewed(Uri realm, String token, String client, Set<String> asked) {
     RefreshTokens.Family login = refreshTokens.find(realm, token, client);
@@ -199,13 +199,13 @@ public final class TokenIssuer {
     return keys.publicKeys(realm);
   }
 
-  // ---------------------------------------------------------------------------- the end
+  // ---------------------------------------------------------------------------- revocation
 
   /**
-   * Ends a token of either kind, if it is one of the client; a refresh token with all that came of
-   * its login (RFC 7009).
+   * Revokes an access or refresh token that was issued to this client (RFC 7009). A refresh token
+   * takes all tokens of its login with it.
    *
-   * @return whose it was; null when it was not good
+   * @return the token's user; null if the token was not valid
    */
   public @Nullable String revoke(Uri realm, String token, String client) {
     RefreshTokens.Family family = refreshTokens.find(realm, token, client);

@@ -31,7 +31,9 @@ record UserRevocations(SecretStore secrets) {
         realm, KIND, username, next(realm, username, now).toString(), expires);
   }
 
-  /** Returns the present time, but after the user's revocation, whose clock can have been ahead. */
+  /**
+   * Returns the current time, but at least just after the last revocation, because of clock skew.
+   */
   Instant next(Uri realm, String username, Instant now) {
     Instant last = last(realm, username);
     return now.isAfter(last) ? now : last.plusMillis(1);

@@ -1,9 +1,9 @@
 /**
- * Tokens that realms issue by OAuth 2 (RFC 6749), without HTTP.
+ * The OAuth 2 tokens (RFC 6749) that realms issue. Independent of HTTP.
  *
  * <p>Start here: {@link io.starling.gateway.oauth.TokenIssuer}.
  *
- * <p>Threads: safe for all; what issues or revokes waits for the store.
+ * <p>Threads: safe for all; issuing and revoking wait for the store.
  */
 @NullMarked
 package io.starling.gateway.oauth;

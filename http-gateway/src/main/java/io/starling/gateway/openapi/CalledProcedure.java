@@ -19,12 +19,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the description of a procedure tells of the operation that calls it: an argument that comes
- * from one place of the request has its schema there.
+ * Derives an operation's schemas from the description of the procedure that it calls. A request
+ * parameter that is passed as an argument gets that argument's schema.
  */
 final class CalledProcedure {
 
-  /** An operation that calls no procedure, or one that nobody has described. */
+  /** For an operation that calls no procedure, or one without a description. */
   static final CalledProcedure UNKNOWN = new CalledProcedure(Map.of(), new SchemaView(true, null));
 
   private static final Set<Function> KEEPING =
@@ -44,7 +44,7 @@ final class CalledProcedure {
   private final Map<String, SchemaView> arguments;
   private final Set<String> required;
 
-  /** Parts by where they are ({@code bindings}, {@code query_params}, {@code body}) and by name. */
+  /** Parts by location ({@code bindings}, {@code query_params}, {@code body}) and name. */
   private final Map<String, Map<String, Part>> parts = new LinkedHashMap<>();
 
   private @Nullable Object body;
@@ -56,7 +56,7 @@ final class CalledProcedure {
     this.required = arguments.required();
   }
 
-  /** Reads what a description, which anybody may have written, tells of an operation. */
+  /** Derives the schemas. The description is untrusted, and can have any shape. */
   static CalledProcedure of(Operation operation, Map<?, ?> description, ComponentSchemas schemas) {
     if (description.isEmpty() || !(operation.action() instanceof Action.Invoking call)) {
       return UNKNOWN;
@@ -119,7 +119,9 @@ final class CalledProcedure {
     result = isFirst || isNamed ? description.get("result") : null;
   }
 
-  /** Returns where a value stands in the request; null when it is made of it in another way. */
+  /**
+   * Returns the request value that an expression passes on, or null if it computes something else.
+   */
   private static @Nullable Source source(Expression value) {
     if (value instanceof Path(List<String> path)) {
       return path.getFirst().equals("request") ? new Source(path, false) : null;
@@ -142,19 +144,19 @@ final class CalledProcedure {
     return new Source(whole, hasDefault);
   }
 
-  // ------------------------------------------------------------------------- what is told
+  // ------------------------------------------------------------------------- results
 
-  /** Returns a text of the description; null when it has none. */
+  /** Returns a string of the description, or null. */
   @Nullable String text(String key) {
     return description.get(key) instanceof String text && !text.isEmpty() ? text : null;
   }
 
-  /** Returns what is known of parameters: {@code bindings} of the path, or {@code query_params}. */
+  /** Returns the known parameters of a location: {@code bindings} or {@code query_params}. */
   Map<String, Part> parameters(String place) {
     return parts.getOrDefault(place, Map.of());
   }
 
-  /** Returns the schema of the request's body; null when nothing is known of it. */
+  /** Returns the request body's schema, or null if it is unknown. */
   @Nullable Object body() {
     Map<String, Part> members = parts.get("body");
     if (body != null || members == null) {
@@ -172,7 +174,7 @@ final class CalledProcedure {
     return Map.of("type", "object", "properties", properties, "required", needed);
   }
 
-  /** Returns the schema of the answer's body; null when nothing is known of it. */
+  /** Returns the response body's schema, or null if it is unknown. */
   @Nullable Object result() {
     return result;
   }

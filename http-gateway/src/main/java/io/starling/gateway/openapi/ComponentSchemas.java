@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The schemas of descriptions in an OpenAPI document. What a schema has defined for itself becomes
- * a component of the document, because a reference counts from the document's root.
+ * Embeds the schemas of procedure descriptions in an OpenAPI document. Their {@code $defs} become
+ * components, because references are resolved from the document's root.
  */
 final class ComponentSchemas {
 
@@ -25,12 +25,12 @@ final class ComponentSchemas {
 
   private final Map<String, Object> all = new LinkedHashMap<>();
 
-  /** Returns what the schemas that were taken have defined, by names of components. */
+  /** Returns the collected components, by name. */
   Map<String, Object> all() {
     return all;
   }
 
-  /** Takes the schemas of a description; returns it with references to components. */
+  /** Collects a description's definitions, and returns it with references to the components. */
   Map<String, Object> taken(String procedure, Map<?, ?> description) {
     Map<String, Object> taken = new LinkedHashMap<>();
     description.forEach((key, value) -> taken.put(String.valueOf(key), value));
@@ -42,7 +42,7 @@ final class ComponentSchemas {
     return taken;
   }
 
-  /** Returns a view of a schema that was taken. */
+  /** Returns a view of a schema that resolves references to the components. */
   SchemaView view(@Nullable Object schema) {
     return new SchemaView(Map.of("components", Map.of("schemas", all)), schema);
   }

@@ -30,14 +30,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Describes an API as OpenAPI 3.1 has it, for documentation and for generators of clients. */
+/** Generates an API's OpenAPI 3.1 document, for documentation and client generators. */
 public final class OpenApi {
 
   private static final Set<String> WITH_BODY = Set.of("POST", "PUT", "PATCH");
   private static final Pattern NAME = Pattern.compile("\\{([^}]+)}");
   private static final Part ANY_TEXT = new Part(Map.of("type", "string"), true);
 
-  /** Headers that OpenAPI describes by media types and ways to log in. */
+  /** Headers that OpenAPI describes through media types and security schemes. */
   private static final Set<String> TOLD_OTHERWISE =
       Set.of("accept", "authorization", "content-type", "cookie");
 
@@ -50,7 +50,7 @@ public final class OpenApi {
   private final Map<String, Object> schemes = new LinkedHashMap<>();
   private final Set<String> operationIds = new HashSet<>();
 
-  /** The paths as they are written, by what endpoints call them. */
+  /** The specification's path objects, by endpoint path. */
   private final Map<String, Map<?, ?>> written = new LinkedHashMap<>();
 
   private final String title;
@@ -78,9 +78,9 @@ public final class OpenApi {
   }
 
   /**
-   * Describes an API.
+   * Generates the document.
    *
-   * @param descriptions what is known of a procedure of a realm; may be empty
+   * @param descriptions returns a procedure's description, by realm and URI; may be empty
    */
   public static Map<String, Object> of(
       Specification specification, BiFunction<Uri, Uri, Map<?, ?>> descriptions) {
@@ -158,7 +158,7 @@ public final class OpenApi {
     return operation;
   }
 
-  /** Returns a name that no other operation has, not even in other capitals. */
+  /** Returns an id that is unique, even without regard to case. */
   private String operationId(String method, String path) {
     String usual =
         method.toLowerCase(Locale.ROOT)
@@ -182,7 +182,7 @@ public final class OpenApi {
     return CalledProcedure.of(operation, description, schemas);
   }
 
-  /** Puts what the specification says of the operation, or of its path, or else a description. */
+  /** Sets a text from the operation, else from its path, else from the procedure's description. */
   private static void putText(
       Map<String, Object> operation,
       String key,

@@ -21,8 +21,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of the query and the headers that an operation reads, by what its expressions ask
- * of the request. Without one that has no default, the request is refused.
+ * Finds the query parameters and headers that an operation's expressions read. Those without a
+ * default are required.
  */
 final class ReadParameters {
 
@@ -32,7 +32,6 @@ final class ReadParameters {
   private final Map<String, Part> ofQuery = new LinkedHashMap<>();
   private final Map<String, Part> ofHeaders = new LinkedHashMap<>();
 
-  /** Finds those of an operation. */
   ReadParameters(Operation operation) {
     switch (operation.action()) {
       case Action.None _, Action.Token _, Action.Alias _ -> {}
@@ -72,17 +71,15 @@ final class ReadParameters {
     read(reply.status(), reply.headers(), reply.body(), reply.uri());
   }
 
-  /** Returns those of the query, by their names. */
   Map<String, Part> ofQuery() {
     return ofQuery;
   }
 
-  /** Returns those of the headers, by their names. */
   Map<String, Part> ofHeaders() {
     return ofHeaders;
   }
 
-  /** What is one tag alone may be missing here. */
+  /** A value that is only a path expression is optional here. */
   private void read(Endpoint.Arguments arguments) {
     for (Expression each : List.of(arguments.options(), arguments.args(), arguments.kwargs())) {
       read(each, !(each instanceof Path));

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of an API specification, in the shape that Bondy has. */
+/** The keys of an API specification, in Bondy's format. */
 @DocumentKeys(
     sentAsText = "(.*/)?(action|on_result|on_error|defaults)/headers/[^/]+",
     unknown = Unknown.WARNING,

@@ -7,32 +7,29 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Whose statuses the errors of an API have, where it says none itself. */
+/** Selects the default HTTP statuses of an API's errors. */
 public enum Compatibility {
   STARLING,
   BONDY;
 
-  /** The key of an API. */
   static final String KEY = "compatibility";
 
-  /** Its value for those of Bondy. */
   static final String OF_BONDY = "bondy";
 
-  /** Keys that Bondy has and that mean nothing here, so only its specifications have them. */
+  /** Keys that have no effect here, and so identify a specification from Bondy. */
   private static final Set<String> KEYS_OF_BONDY =
       Set.of("body_read_bytes", "body_read_seconds", "is_collection", "is_deprecated", "pool_size");
 
-  /** Returns what an API wants. */
   static Compatibility of(Map<?, ?> api) {
     return OF_BONDY.equals(api.get(KEY)) ? BONDY : STARLING;
   }
 
-  /** Returns statuses by the URI of the error. */
+  /** Returns the statuses by error URI. */
   Map<String, Long> statusCodes() {
     return this == BONDY ? ErrorStatus.ofBondy() : ErrorStatus.ofGateway();
   }
 
-  /** Returns whether an API comes from Bondy and does not say whose statuses it wants. */
+  /** Returns whether an API seems to come from Bondy, and does not set {@code compatibility}. */
   public static boolean isUndecided(Map<?, ?> api) {
     return !api.containsKey(KEY) && isOfBondy(api);
   }

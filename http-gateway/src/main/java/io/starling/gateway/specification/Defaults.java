@@ -3,7 +3,7 @@ package io.starling.gateway.specification;
 import java.util.List;
 import java.util.Map;
 
-/** What holds where a specification says nothing. */
+/** The built-in defaults of a specification. */
 final class Defaults {
 
   private static final List<String> MEDIA = List.of("application/json", "application/msgpack");

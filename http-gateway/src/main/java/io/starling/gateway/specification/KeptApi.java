@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An API as the store has it.
+ * An API's stored form.
  *
- * @param since when the first one of its id was loaded
+ * @param since when an API with this id was first loaded
  * @param document as it was loaded
  * @param isFree whether it has no host, and the master realm or the configuration has loaded it
  */

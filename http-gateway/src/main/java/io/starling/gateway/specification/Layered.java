@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is defined at a level over what is defined above it, without a copy: thousands of paths may
- * each define something below thousands of variables.
+ * Overlays a level's definitions on its parent's without copying, because thousands of paths can
+ * each inherit thousands of variables.
  *
  * @param <V> the type of values, which are never null
  */

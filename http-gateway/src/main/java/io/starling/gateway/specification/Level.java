@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What expressions may name at a level of a specification: that of the API, of a version or of a
- * path. What a level defines wins over the same name of the level above it.
+ * The scope of names for expressions at one level of a specification: the API, a version or a path.
+ * A level's definitions shadow its parent's.
  */
 final class Level {
 
@@ -59,7 +59,7 @@ final class Level {
   /** The warnings about unknown defaults that no expression has read yet, by their pointers. */
   private final Map<String, String> unread;
 
-  /** What all paths of the level have in common: an API of thousands keeps it once. */
+  /** The compiled defaults, which all paths of the level share to save memory. */
   private final Map<String, Expression> readyDefaults = new HashMap<>();
 
   private ApiKeys.@Nullable Access access;
@@ -80,10 +80,10 @@ final class Level {
   }
 
   /**
-   * Returns the level above all, with what is built in.
+   * Returns the root level, with the built-in definitions.
    *
-   * @param statusCodes by the URI of the error
-   * @param memory for the whole specification
+   * @param statusCodes by error URI
+   * @param memory the limit for the whole specification
    */
   static Level builtIn(Map<String, Long> statusCodes, Findings findings, MemoryLimit memory) {
     Map<String, Map<String, Definition>> definitions = new HashMap<>();
@@ -99,7 +99,7 @@ final class Level {
     return defined;
   }
 
-  /** Returns the level of an object, which defines something or does not. */
+  /** Returns a child level with an object's definitions, or this level if it has none. */
   Level below(Location object) {
     String pointer = DocumentBinder.pointer(object);
     if (GROUPS.stream().noneMatch(object::names)) {
@@ -133,8 +133,8 @@ final class Level {
   }
 
   /**
-   * Looks for typing errors in the name of a default, which may be any: one that was meant to be
-   * security would open all paths.
+   * Checks a default's name for typos, although any name is allowed. A misspelt {@code security}
+   * would leave all paths open.
    */
   private void checkDefault(String name, String pointer) {
     Set<String> known = Defaults.VALUES.keySet();
@@ -164,7 +164,7 @@ final class Level {
     return DocumentBinder.compiled(at, compiler, except).bind(type);
   }
 
-  /** Returns a default that holds here, as it is kept. */
+  /** Returns the compiled value of a default at this level. */
   Expression defaultOf(String name) {
     return readyDefaults.computeIfAbsent(
         name,
@@ -199,7 +199,7 @@ final class Level {
     return access;
   }
 
-  /** Returns the status codes that hold here, by the URI of an error. */
+  /** Returns the status codes at this level, by error URI. */
   StatusCodes statusCodes() {
     StatusCodes known = statusCodes;
     if (known == null) {
@@ -227,7 +227,7 @@ final class Level {
     return new StatusCodes(Map.of());
   }
 
-  /** Returns an expression as it is kept. */
+  /** Returns an expression in its final form, which endpoints keep. */
   Expression ready(Expression expression) {
     return compiler.settled(expression);
   }

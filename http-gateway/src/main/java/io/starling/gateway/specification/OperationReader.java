@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what the methods of a path do. */
+/** Reads the operations of a path. */
 final class OperationReader {
 
   private static final Expression EMPTY_TEXT = new Constant("");
@@ -43,9 +43,9 @@ final class OperationReader {
   private final WrittenValues written;
 
   /**
-   * Makes one.
+   * Creates the reader for one path.
    *
-   * @param security how clients of the path log in
+   * @param security how the path's clients log in
    */
   OperationReader(Level level, Security security, Findings findings) {
     this.level = level;

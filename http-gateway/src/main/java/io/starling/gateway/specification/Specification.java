@@ -11,16 +11,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An API that was read without a fault.
+ * A valid, compiled API.
  *
  * @param id unique in its realm
- * @param realm whose procedures it calls
- * @param since when it was loaded first
- * @param document gives it as it was loaded; it is seldom asked for, and not kept in this form
- * @param hosts that it serves
+ * @param realm the realm whose procedures it calls
+ * @param since when it was first loaded
+ * @param document returns the source document, which is rarely needed and so is decoded on demand
+ * @param hosts the hosts that it serves
  * @param reach whether it answers on the hosts of other realms
  * @param bases the base paths of its active versions that begin with a fixed segment
- * @param places what it serves
+ * @param places its routes
  */
 public record Specification(
     String id,
@@ -32,7 +32,7 @@ public record Specification(
     List<PathPattern> bases,
     List<PathTable.Place> places) {
 
-  /** The key that says which paths of an API others serve. */
+  /** The key that lists an API's paths that other APIs serve. */
   public static final String REFUSED = "refused";
 
   /** The key of {@link Reach#CONFINED}. */
@@ -47,7 +47,7 @@ public record Specification(
     UNKNOWN
   }
 
-  /** What it is kept by. */
+  /** Identifies an API. */
   public record Key(String id, Uri realm) {}
 
   public Key key() {
@@ -78,7 +78,7 @@ public record Specification(
     return new KeptApi(time, document.get(), hasNoHost() && reach == Reach.FREE);
   }
 
-  /** Returns the same as the store has it, where {@code text} is the text of {@code kept}. */
+  /** Returns this API backed by its stored form. {@code text} is the encoding of {@code kept}. */
   public Specification keptAs(String text, KeptApi kept) {
     Reach known = hasNoHost() && reach == Reach.FREE && !kept.isFree() ? Reach.UNKNOWN : reach;
     return new Specification(

@@ -31,19 +31,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads specifications in the format of Bondy's gateway, and finds all faults.
+ * Reads a specification in the format of Bondy's gateway, and reports all errors.
  *
- * <p>Threads: one for each.
+ * <p>Threads: each reader belongs to one thread.
  */
 public final class SpecificationReader {
 
-  /** What the node has that a specification depends on. */
+  /** The node's state that a specification depends on. */
   public interface Surroundings {
 
-    /** Returns the realm of a name, in whichever case it is written; null when there is none. */
+    /** Finds a realm by name, ignoring case; null if there is none. */
     @Nullable Uri realm(Uri name);
 
-    /** Returns whether listeners serve a path themselves, such as that of the WebSocket. */
+    /** Returns whether listeners serve a path themselves, such as the WebSocket path. */
     boolean isTaken(String path);
 
     /** Returns whether another feature may serve a path for any realm, as GraphQL does. */
@@ -51,12 +51,12 @@ public final class SpecificationReader {
       return false;
     }
 
-    /** Returns what is known of a procedure of a realm; empty when nobody has described it. */
+    /** Returns a procedure's description, or an empty map. */
     default Map<?, ?> description(Uri realm, Uri procedure) {
       return Map.of();
     }
 
-    /** Without a node: everything may be there. */
+    /** For use without a node: every realm is assumed to exist. */
     static Surroundings unknown(Predicate<String> isTaken) {
       return new Surroundings() {
         @Override
@@ -82,7 +82,7 @@ public final class SpecificationReader {
   private String id = "";
   private Uri realm = Uri.of("none");
 
-  /** Where the reader is, should the memory end there. */
+  /** The pointer to the current path, for the error if the memory limit is reached. */
   private String reached = "";
 
   public SpecificationReader(Surroundings surroundings, Findings findings) {
@@ -90,7 +90,7 @@ public final class SpecificationReader {
     this.findings = findings;
   }
 
-  /** Reads an API object; null if it has faults. */
+  /** Reads an API object; null if it has errors. */
   public @Nullable Specification read(Map<?, ?> object) {
     try {
       return read(object, new DocumentBinder(findings).locate(object));
@@ -127,7 +127,7 @@ public final class SpecificationReader {
     Map<String, @Nullable Object> document = new LinkedHashMap<>();
     document.put("id", id);
     object.forEach((name, member) -> document.put(String.valueOf(name), member));
-    document.putIfAbsent("id", id); // In place of a blank.
+    document.putIfAbsent("id", id); // Replaces a null id.
     document.remove(Specification.REFUSED);
     if (!realm.text().equals(api.realmUri())) {
       document.put("realm_uri", realm.text());
@@ -143,7 +143,7 @@ public final class SpecificationReader {
         List.copyOf(places));
   }
 
-  /** An API without an id, as in old files of Bondy, has its name or else its realm for one. */
+  /** The id defaults to the name, and then to the realm, because old Bondy files have none. */
   private String id(ApiKeys api, Location at) {
     String id = requireNonNullElse(api.id(), requireNonNullElse(api.name(), realm.text()));
     if (!at.names("id")) {
@@ -182,7 +182,7 @@ public final class SpecificationReader {
         return hosts;
       }
     } catch (IllegalArgumentException malformed) {
-      // As one with other characters.
+      // Reported below, like any other invalid host.
     }
     at.error("host", "must be '_' for all hosts, or a host name such as [www.]example.com");
     return List.of();
@@ -252,7 +252,7 @@ public final class SpecificationReader {
     return requireNonNullElse(own, requireNonNullElse(inherited, List.of()));
   }
 
-  /** Returns a path with its base path, as endpoints call it. */
+  /** Joins a base path and a path, and normalizes the slashes. */
   public static String shown(@Nullable Object base, @Nullable Object path) {
     String whole = SLASHES.matcher(base + "/" + path).replaceAll("/");
     return whole.length() > 1 && whole.endsWith("/")

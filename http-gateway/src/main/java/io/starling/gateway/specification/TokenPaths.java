@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The paths at which a version of an API that wants tokens issues and ends them. */
+/** The OAuth and OpenID paths that are added to an API version whose security needs them. */
 final class TokenPaths {
 
   private static final long BODY_MAX = 64 << 10;
@@ -24,7 +24,7 @@ final class TokenPaths {
 
   private TokenPaths() {}
 
-  /** Returns the endpoints by their paths below the base path; none when nobody wants tokens. */
+  /** Returns the added endpoints, by their paths below the base path. */
   static Map<String, Endpoint> of(List<PathTable.Place> places) {
     Map<String, Endpoint> found = new LinkedHashMap<>();
     for (PathTable.Place place : places) {
@@ -49,7 +49,7 @@ final class TokenPaths {
     return found;
   }
 
-  /** Adds Bondy's paths for the provider's own. */
+  /** Adds Bondy's paths as aliases of the provider's own. */
   private static void addOpenIdPaths(
       Endpoint served, Security.Oidc oidc, Map<String, Endpoint> found) {
     String provider = "/openid/" + served.realm().text() + "/" + oidc.provider() + "/";

@@ -21,14 +21,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what a specification says that no request can survive: values that depend on none are read
- * when it is loaded, by the code that reads those of requests.
+ * Finds constants in a specification that would make every request fail. It evaluates them at load
+ * time, with the same code that requests use.
  *
  * <p>Threads: one.
  */
 final class WrittenValues {
 
-  /** Reads a value, and throws what is wrong with it. */
+  /** Evaluates a value, and throws if it is invalid. */
   @FunctionalInterface
   interface Reader {
     void read(Expression said, Context context);
@@ -41,7 +41,7 @@ final class WrittenValues {
     this.findings = findings;
   }
 
-  /** Looks at a value, which may be missing. */
+  /** Checks a value if it is present and constant. */
   void check(@Nullable Expression said, String pointer, Reader reader) {
     if (said instanceof Constant) {
       attempt(pointer, () -> reader.read(said, nowhere));
@@ -49,9 +49,9 @@ final class WrittenValues {
   }
 
   /**
-   * Looks at each option for itself, since others may depend on requests.
+   * Checks each option separately, because others may depend on the request.
    *
-   * @param known the options that have a meaning
+   * @param known the supported options
    */
   void checkOptions(
       Expression options, String pointer, Set<String> known, Consumer<Map<String, ?>> reader) {
@@ -92,7 +92,7 @@ final class WrittenValues {
     }
   }
 
-  /** Returns whether it can be told that an object lacks a member. */
+  /** Returns whether an object is known at load time to lack a member. */
   static boolean lacks(Expression object, String name) {
     return (object instanceof Members || object.isConstant()) && !written(object).containsKey(name);
   }
