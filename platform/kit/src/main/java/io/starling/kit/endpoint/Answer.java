@@ -14,34 +14,34 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request is answered with.
+ * An HTTP response with a JSON body.
  *
- * @param status of HTTP; with 204 there is no value
- * @param value is told as JSON
- * @param headers besides those that all answers have
+ * @param status the HTTP status; 204 has no body
+ * @param value the body, before JSON encoding
+ * @param headers added to the standard headers
  */
 public record Answer(int status, @Nullable Object value, Map<String, List<String>> headers) {
 
   private static final int NO_CONTENT = 204;
 
-  /** Returns nothing to tell. */
+  /** Returns a 204 response. */
   public static Answer done() {
     return new Answer(NO_CONTENT, null, Map.of());
   }
 
-  /** Returns the same with one more header. */
+  /** Returns a copy with a header set. */
   public Answer with(String name, String header) {
     return with(name, List.of(header));
   }
 
-  /** Returns the same with a header for each value. */
+  /** Returns a copy with a multi-valued header set. */
   public Answer with(String name, List<String> values) {
     Map<String, List<String>> more = new LinkedHashMap<>(headers);
     more.put(name, values);
     return new Answer(status, value, more);
   }
 
-  /** Returns an object with its members in this order. */
+  /** Builds a JSON object, keeping the key order. */
   public static Map<String, @Nullable Object> object(Object... namesAndValues) {
     Map<String, @Nullable Object> object = new LinkedHashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -50,7 +50,6 @@ public record Answer(int status, @Nullable Object value, Map<String, List<String
     return object;
   }
 
-  /** Returns the response. */
   public FullHttpResponse response() {
     boolean isEmpty = status == NO_CONTENT;
     FullHttpResponse response =

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request cannot be served.
+ * An HTTP error response.
  *
- * <p>Errors are told as Bondy tells them: {@code {code, message, description}}.
+ * <p>The body has Bondy's format: {@code {code, message, description}}.
  */
 public class ApiError extends RuntimeException {
 
@@ -29,18 +29,17 @@ public class ApiError extends RuntimeException {
   private final transient Map<String, List<String>> headers;
   private final boolean isDone;
 
-  /** Makes one without headers. */
   public ApiError(int status, String code, String text) {
     this(status, code, text, Map.of());
   }
 
   /**
-   * Makes one.
+   * Creates an error.
    *
-   * @param status of HTTP
-   * @param code the last component of the error's URI, or a word like it
-   * @param text for people
-   * @param headers of the response
+   * @param status the HTTP status
+   * @param code the last component of the error URI, or a similar word
+   * @param text a human-readable message
+   * @param headers the response headers
    */
   public ApiError(int status, String code, String text, Map<String, List<String>> headers) {
     this(status, code, text, headers, false);
@@ -55,12 +54,12 @@ public class ApiError extends RuntimeException {
     this.isDone = isDone;
   }
 
-  /** The client has to ask otherwise. */
+  /** Returns a 400 error. */
   public static ApiError invalid(String text) {
     return new ApiError(400, "invalid_argument", text);
   }
 
-  /** The path has other methods. */
+  /** Returns a 405 error with an {@code Allow} header. */
   public static ApiError otherMethods(String method, Set<String> methods) {
     return new ApiError(
         405,
@@ -69,16 +68,16 @@ public class ApiError extends RuntimeException {
         Map.of(HttpHeaderNames.ALLOW.toString(), List.of(String.join(", ", methods))));
   }
 
-  /** The client may try again. */
+  /** Returns a 503 error; the client may retry. */
   public static ApiError busy(String text) {
     return new ApiError(503, "unavailable", text);
   }
 
   /**
-   * Returns what a client is told of a failure.
+   * Maps an exception to an error response.
    *
-   * @param bug is told when the router itself has failed
-   * @param log takes such a failure
+   * @param bug returned for an unexpected exception
+   * @param log receives such an exception
    */
   public static ApiError of(Throwable failure, ApiError bug, Consumer<Throwable> log) {
     return switch (failure) {
@@ -94,30 +93,29 @@ public class ApiError extends RuntimeException {
     };
   }
 
-  /** Returns the error for a request that is unsound, or for which there is no memory. */
+  /** Returns the error for a request that is invalid, or exceeds a memory limit. */
   public static ApiError ofArgument(IllegalArgumentException refused) {
     return refused instanceof ValueMemory.Refusal full
         ? of(full.error(), full.text())
         : invalid(String.valueOf(refused.getMessage()));
   }
 
-  /** Returns what HTTP makes of an error of WAMP. */
+  /** Maps a WAMP error to an HTTP error. */
   public static ApiError of(Uri error, String text) {
     String name = ErrorStatus.nameOf(error.text());
     return new ApiError(ErrorStatus.of(name), name, text);
   }
 
-  /** Returns the status of HTTP. */
   public int status() {
     return status;
   }
 
-  /** Returns the last component of the error's URI, or a word like it. */
+  /** Returns the last component of the error URI, or a similar word. */
   public String code() {
     return code;
   }
 
-  /** Returns the same; a client that has to log in is told how. */
+  /** Adds {@code WWW-Authenticate} to a 401 error. */
   public ApiError challenged(String... ways) {
     return status == 401
         ? new ApiError(
@@ -129,9 +127,7 @@ public class ApiError extends RuntimeException {
         : this;
   }
 
-  /**
-   * Returns the same when what was asked for has been done, and only its answer cannot be given.
-   */
+  /** Returns a copy that says that the request was executed, but its response is lost. */
   public ApiError ofLostAnswer() {
     return isDone
         ? this
@@ -143,17 +139,17 @@ public class ApiError extends RuntimeException {
             true);
   }
 
-  /** Returns the same as a success, for clients that would ask again and have it done twice. */
+  /** Returns a copy with status 200, for clients whose retry would execute the request twice. */
   public ApiError asSuccess() {
     return new ApiError(200, "done", String.valueOf(getMessage()), headers, true);
   }
 
-  /** Returns whether what was asked for has been done all the same. */
+  /** Returns whether the request was executed despite the error. */
   public boolean isDone() {
     return isDone;
   }
 
-  /** Returns what the client is told. */
+  /** Returns the error as a JSON response. */
   public Answer answer() {
     return answerWith(Map.of());
   }
@@ -167,7 +163,7 @@ public class ApiError extends RuntimeException {
     return new Answer(status, body, allHeaders());
   }
 
-  /** Who may try again is told when. */
+  /** Adds {@code Retry-After} to 429 and 503. */
   private Map<String, List<String>> allHeaders() {
     if (status != 429 && status != 503) {
       return headers;

@@ -8,14 +8,17 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a request. Until its sender has logged in it counts among messages that are not
- * whole: strangers can send many, and have each of them wait for a login.
+ * A buffered request body. Until its sender has logged in, it counts against {@code
+ * limits.unfinished-size}, because unauthenticated clients can send many bodies that all wait for a
+ * login.
  *
  * <p>Threads: safe for all.
  */
 public final class Body {
 
-  /** Longer bodies are parsed and encoded on a worker, because HTTP takes no turns on a loop. */
+  /**
+   * Longer bodies are parsed and encoded on a worker, because HTTP requests do not yield the loop.
+   */
   private static final int LARGE = 16 << 10;
 
   private final Runnable release;
@@ -27,9 +30,9 @@ public final class Body {
   }
 
   /**
-   * Copies the body of an exchange that is being handled; it is forgotten when the client goes.
+   * Copies the body of the current exchange. The copy is released if the client disconnects.
    *
-   * @throws ApiError when there is no room for it
+   * @throws ApiError if there is no memory for it
    */
   public static Body of(HttpExchange exchange) {
     Runnable release = exchange.hold();
@@ -45,25 +48,25 @@ public final class Body {
   }
 
   /**
-   * The login has succeeded: the request is handled now.
+   * Moves the body to another memory account after a successful login.
    *
-   * @param memory for what is in requests that are handled, which may refuse the body
+   * @param memory the account of running requests; it may refuse the body
    */
   public void waitsNoMore(LongConsumer memory) {
     memory.accept(octets().length);
     release.run();
   }
 
-  /** The request is done, or its client is gone: it holds no memory any more. */
+  /** Releases the body, because the request is done or its client has disconnected. */
   public void forget() {
     octets = null;
     release.run();
   }
 
   /**
-   * Reads octets that have to be text.
+   * Decodes bytes as UTF-8.
    *
-   * @throws ApiError when they are not UTF-8
+   * @throws ApiError if they are malformed
    */
   public static String text(byte[] octets) {
     try {
@@ -73,18 +76,17 @@ public final class Body {
     }
   }
 
-  /** Returns whether it takes a while to read it, or to encode what is made of it. */
+  /** Returns whether the body is too large to parse and encode on an event loop. */
   public boolean isLarge() {
     return exceeds(LARGE);
   }
 
-  /** Returns whether it holds more than a number of bytes. */
   public boolean exceeds(int bytes) {
     byte[] present = octets;
     return present != null && present.length > bytes;
   }
 
-  /** Returns what was sent. */
+  /** Returns the bytes, or throws a 503 error if they were released. */
   public byte[] octets() {
     byte[] present = octets;
     if (present == null) {

@@ -12,24 +12,24 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
-/** Unpacks bodies (RFC 9110, section 8.4). */
+/** Decompresses request bodies (RFC 9110, section 8.4). */
 public final class ContentCodings {
 
   private static final int PIECE = 16 << 10;
 
-  /** Tells a client that is refused what it may use (RFC 9110, section 15.5.16). */
+  /** Lists the supported codings in a 415 response (RFC 9110, section 15.5.16). */
   private static final Map<String, List<String>> KNOWN =
       Map.of("Accept-Encoding", List.of("gzip, deflate"));
 
   private ContentCodings() {}
 
   /**
-   * Returns a body as it was before it was packed.
+   * Decompresses a body.
    *
-   * @param coding the header {@code Content-Encoding}; empty for none
-   * @param lengthMax of the body when it is unpacked
-   * @param memory is told what that takes before it is taken
-   * @throws ApiError when the coding is not known, or the body is malformed or too long
+   * @param coding the {@code Content-Encoding} header; empty for none
+   * @param lengthMax the maximum decompressed size, in bytes
+   * @param memory is charged before each chunk is stored
+   * @throws ApiError if the coding is unknown, or the body is malformed or too long
    */
   public static byte[] unpacked(byte[] body, String coding, long lengthMax, LongConsumer memory) {
     return switch (coding.strip().toLowerCase(Locale.ROOT)) {
@@ -50,7 +50,7 @@ public final class ContentCodings {
     InputStream of(InputStream packed) throws IOException;
   }
 
-  /** Returns whether a body has the frame of zlib, which the standard wants and some leave out. */
+  /** Checks for the zlib header, which the standard requires but some clients omit. */
   private static boolean isFramed(byte[] octets) {
     return octets.length > 1
         && (octets[0] & 0x0F) == 8

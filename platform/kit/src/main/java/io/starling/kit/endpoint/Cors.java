@@ -7,8 +7,8 @@ import io.starling.transport.http.HttpExchange;
 import java.util.Collection;
 
 /**
- * Lets scripts of web pages use the gateway (Fetch, "CORS protocol"). Which pages may is decided
- * before, by the origins of the listener.
+ * Sets the gateway's CORS headers (Fetch, "CORS protocol"). The page's origin has already been
+ * checked against the listener's origins.
  */
 public final class Cors {
 
@@ -20,13 +20,13 @@ public final class Cors {
 
   private Cors() {}
 
-  /** Returns whether a browser asks what a script may do. */
+  /** Returns whether a request is a CORS preflight. */
   public static boolean isPreflight(HttpExchange exchange) {
     return exchange.method().equals(HttpMethod.OPTIONS)
         && exchange.headers().contains(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD);
   }
 
-  /** Adds to an answer what it does not say itself. */
+  /** Adds the CORS headers that a response lacks. */
   public static void addTo(HttpHeaders answer, HttpHeaders request) {
     String origin = request.get(HttpHeaderNames.ORIGIN);
     if (origin != null && !answer.contains(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN)) {
@@ -52,7 +52,7 @@ public final class Cors {
     }
   }
 
-  /** Adds to the answer to a preflight what it does not say itself. */
+  /** Adds the headers that a preflight response lacks. */
   public static void addPreflightTo(
       HttpHeaders answer, Collection<String> methods, HttpHeaders request) {
     setMissing(answer, HttpHeaderNames.ACCESS_CONTROL_ALLOW_METHODS, String.join(", ", methods));

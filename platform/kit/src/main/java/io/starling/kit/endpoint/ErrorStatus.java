@@ -6,22 +6,22 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The status of HTTP for each error of WAMP. Administration and agents share theirs; the API
- * gateway was released with some others, which clients and specifications count on.
+ * Maps WAMP errors to HTTP statuses. Administration and agents share one mapping. The API gateway
+ * was released with a different one, which clients and API specifications rely on.
  */
 public final class ErrorStatus {
 
-  /** Of errors that have no other. */
+  /** The status of unlisted errors. */
   public static final int OTHER = 500;
 
   private static final String OWN_PREFIX = "starling.error.";
 
-  /** By the last component of the error, whoever made it. */
+  /** Keyed by the last component of the error URI, whatever its prefix. */
   private static final Map<String, Integer> USUAL = new HashMap<>();
 
   private static final Map<String, Long> OF_GATEWAY = new LinkedHashMap<>();
 
-  /** Where Bondy Connect has others. */
+  /** The statuses that differ in Bondy Connect. */
   private static final Map<String, Long> OF_BONDY =
       Map.of(
           "bondy.error.bad_gateway", 503L,
@@ -68,7 +68,7 @@ public final class ErrorStatus {
 
   private ErrorStatus() {}
 
-  /** Sets the status that some of Starling's own errors have everywhere. */
+  /** Sets the status of {@code starling.error} URIs, which the gateway uses too. */
   private static void put(int status, String... errors) {
     put(status, OTHER, errors);
   }
@@ -84,7 +84,7 @@ public final class ErrorStatus {
     }
   }
 
-  /** Returns the last component of an error, by which clients of HTTP know it. */
+  /** Returns the last component of an error URI, which HTTP clients see as its code. */
   static String nameOf(String error) {
     return error.substring(error.lastIndexOf('.') + 1);
   }
@@ -94,15 +94,12 @@ public final class ErrorStatus {
     return USUAL.getOrDefault(name, name.startsWith("no_such_") ? 404 : OTHER);
   }
 
-  /**
-   * Returns the statuses of the API gateway, by the URI of the error; specifications may say
-   * others.
-   */
+  /** Returns the API gateway's statuses by error URI. An API specification can override them. */
   public static Map<String, Long> ofGateway() {
     return Collections.unmodifiableMap(OF_GATEWAY);
   }
 
-  /** Returns the gateway's status of an error that a specification gives none. */
+  /** Returns the gateway's status for an error that the API specification does not map. */
   public static int ofGateway(String error) {
     Long listed = OF_GATEWAY.get(error);
     if (listed != null) {
@@ -111,7 +108,7 @@ public final class ErrorStatus {
     return error.startsWith(OWN_PREFIX) ? of(nameOf(error)) : OTHER;
   }
 
-  /** Returns the statuses that Bondy Connect has, by the URI of the error. */
+  /** Returns Bondy Connect's statuses by error URI. */
   public static Map<String, Long> ofBondy() {
     Map<String, Long> all = new LinkedHashMap<>(OF_GATEWAY);
     all.putAll(OF_BONDY);

@@ -21,37 +21,37 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one answer for each request. Interim answers are left out. What comes while no answer is
- * awaited is surplus, be it a single octet: it would be taken for the beginning of the next answer,
- * which is for somebody else.
+ * Decodes one response per request, and skips 1xx responses. Any byte that arrives while no request
+ * is pending is reported as surplus, because it would be mistaken for the start of another caller's
+ * response.
  *
  * <p>Threads: confined to its loop.
  */
 final class AnswerDecoder extends HttpResponseDecoder {
 
-  /** The longest head of an answer, in octets. */
+  /** The size limit of response headers, in bytes. */
   static final int HEAD_MAX = 64 << 10;
 
-  /** The longest piece of a body, in octets. */
+  /** The size limit of a body chunk, in bytes. */
   private static final int PIECE_MAX = 64 << 10;
 
-  /** Enough for a service that says each few seconds, for an hour, that it is at work. */
+  /** Allows a 1xx response every few seconds for an hour. */
   private static final int INTERIM_MAX = 1_000;
 
   private static final int SWITCHING_PROTOCOLS = 101;
 
   private final Consumer<ByteBuf> onSurplus;
 
-  /** What the awaited answer is for; null when none is awaited. */
+  /** The method of the pending request; null if there is none. */
   private @Nullable HttpMethod method;
 
   private boolean hasBegun;
   private int interimAnswers;
 
   /**
-   * Makes one that awaits nothing.
+   * Creates a decoder.
    *
-   * @param onSurplus receives the bytes that no request has asked for
+   * @param onSurplus receives unsolicited bytes
    */
   AnswerDecoder(Consumer<ByteBuf> onSurplus) {
     super(
@@ -62,14 +62,14 @@ final class AnswerDecoder extends HttpResponseDecoder {
     this.onSurplus = onSurplus;
   }
 
-  /** Awaits the answer to a request. */
+  /** Expects the response to a request. */
   void await(HttpMethod method) {
     this.method = method;
     hasBegun = false;
     interimAnswers = 0;
   }
 
-  /** Returns whether something has come since the request. */
+  /** Returns whether any byte has arrived since the request. */
   boolean hasBegun() {
     return hasBegun;
   }
@@ -82,7 +82,7 @@ final class AnswerDecoder extends HttpResponseDecoder {
       return;
     }
     hasBegun = true;
-    super.decode(context, in, out); // Adds parts of one answer at most.
+    super.decode(context, in, out); // Adds parts of at most one response.
     boolean isEnd = !out.isEmpty() && out.getLast() instanceof LastHttpContent;
     if (!out.isEmpty()
         && out.getFirst() instanceof HttpResponse head
@@ -93,7 +93,7 @@ final class AnswerDecoder extends HttpResponseDecoder {
       } else if (isInterim(head)) {
         out.clear();
         return;
-      } else if (isEnd) { // Whole, whatever its head says of the length.
+      } else if (isEnd) { // No body, whatever Content-Length says.
         out.clear();
         out.add(withoutBody(head));
       }

@@ -9,39 +9,40 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Takes an answer as it comes: a stream of events at once, any other when it is long or slow. A
- * short one comes whole, so that nobody is told the beginning of what has no end.
+ * Receives a streamed response. An event stream is passed on immediately, and any other response
+ * only if it is large or slow. A short response is buffered, so that the caller never sees a
+ * truncated one.
  *
- * <p>Threads: it is called on the loop of the request.
+ * <p>Threads: called on the request's loop.
  */
 public interface AnswerReader {
 
-  /** Returns whether it takes an answer as it comes; all streams of events by default. */
+  /** Returns whether a response may be streamed; by default, only event streams. */
   default boolean takes(int status, HttpHeaders headers) {
     return isEvents(headers);
   }
 
-  /** Called when an answer begins that it takes. The request is not repeated any more. */
+  /** Called when streaming starts. The request is no longer retried. */
   void begun(int status, HttpHeaders headers);
 
   /**
-   * Takes a piece of the body.
+   * Receives a chunk of the body.
    *
-   * @return is done, on the same loop, when the next piece may come
+   * @return completes, on the same loop, when the reader can take the next chunk
    */
   CompletableFuture<?> received(byte[] piece);
 
-  /** Like {@link #received}, for a piece in a borrowed buffer. By default it is copied. */
+  /** Like {@link #received}, for a chunk in a borrowed buffer. The default copies it. */
   default CompletableFuture<?> receivedBuffer(ByteBuf piece) {
     return received(ByteBufUtil.getBytes(piece));
   }
 
-  /** Returns how much longer to wait for the end when the time of the request is over. */
+  /** Returns how much longer to wait when the request's timeout expires. */
   default Duration moreTime() {
     return Duration.ZERO;
   }
 
-  /** Returns whether an answer is a stream of events. */
+  /** Returns whether a response is a server-sent event stream. */
   static boolean isEvents(HttpHeaders headers) {
     String type = headers.get(HttpHeaderNames.CONTENT_TYPE, "").strip();
     String events = HttpHeaderValues.TEXT_EVENT_STREAM.toString();

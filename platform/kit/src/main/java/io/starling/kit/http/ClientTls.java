@@ -34,7 +34,7 @@ public record ClientTls(
   /** Trusts Java's default authorities, and has no client certificate. */
   public static final ClientTls DEFAULT = new ClientTls(null, null, null);
 
-  /** Refuses half a pair. */
+  /** Requires both certificate and key, or neither. */
   public ClientTls {
     if ((certificate == null) != (key == null)) {
       throw ConfigException.of("certificate", "set both certificate and key, or neither");
@@ -46,7 +46,7 @@ public record ClientTls(
     return new ClientTls(ca, null, null);
   }
 
-  /** Returns the files that are named. */
+  /** Returns the configured files. */
   public List<Path> files() {
     return Stream.concat(
             Stream.ofNullable(ca),

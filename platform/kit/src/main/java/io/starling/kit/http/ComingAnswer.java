@@ -13,17 +13,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer whose body is coming. It is gathered, or goes on to its reader piece by piece.
+ * A response whose body is still arriving. The body is buffered, or streamed to a reader.
  *
  * <p>Threads: confined to its loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // Whoever waits hears of it otherwise.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures are reported another way.
 final class ComingAnswer {
 
-  /** The longest answer that is gathered though it has a reader. */
+  /** The most bytes that are buffered if there is a reader. */
   private static final int SHORT = 64 << 10;
 
-  /** How long one of unknown length is gathered that has a reader. */
+  /** How long a body of unknown length is buffered if there is a reader. */
   private static final long SOON_MILLIS = 100;
 
   private final HttpResponse head;
@@ -39,12 +39,12 @@ final class ComingAnswer {
   private @Nullable Future<?> late;
 
   /**
-   * Makes one of which only the head has come.
+   * Starts a response from its headers.
    *
-   * @param reader takes it as it comes; null when it is wanted whole
-   * @param wholeMax how long it may be when it is gathered
-   * @param passedOn is run when its reader gets the beginning
-   * @throws TooLongFrameException when it is longer
+   * @param reader receives the streamed body; null to buffer all of it
+   * @param wholeMax the size limit without a reader, in bytes
+   * @param passedOn runs when streaming starts
+   * @throws TooLongFrameException if the declared length exceeds the limit
    */
   ComingAnswer(
       HttpResponse head,
@@ -69,15 +69,15 @@ final class ComingAnswer {
     return head;
   }
 
-  /** Returns whether its reader has it, be it in part. */
+  /** Returns whether streaming has started. */
   boolean isPassedOn() {
     return isPassedOn;
   }
 
   /**
-   * Adds a piece of the body.
+   * Adds a chunk of the body.
    *
-   * @throws TooLongFrameException when that is too much to be gathered
+   * @throws TooLongFrameException if the buffer limit is exceeded
    */
   void add(ByteBuf piece) {
     makeRoom((long) gathered.readableBytes() + piece.readableBytes());
@@ -98,7 +98,7 @@ final class ComingAnswer {
     passOn(reader);
   }
 
-  /** Nothing more is there for now: the reader gets what has come, unless the rest comes soon. */
+  /** Called at the end of a read. Starts streaming unless the rest of the body arrives soon. */
   void pause() {
     if (reader != null && length < 0 && !isPassedOn && late == null) {
       late = channel.eventLoop().schedule(() -> passOn(reader), SOON_MILLIS, TimeUnit.MILLISECONDS);
@@ -106,7 +106,7 @@ final class ComingAnswer {
   }
 
   private void passOn(AnswerReader to) {
-    if (isPassedOn) { // It has become long before it was late.
+    if (isPassedOn) { // The size limit was reached before the timer fired.
       return;
     }
     isPassedOn = true;
@@ -118,7 +118,7 @@ final class ComingAnswer {
     gathered.clear().capacity(0);
   }
 
-  /** Reads on when the reader is done with a piece. */
+  /** Stops reading until the reader has processed a chunk. */
   private void await(CompletableFuture<?> taken) {
     if (taken.isDone()) {
       return;
@@ -134,7 +134,7 @@ final class ComingAnswer {
         });
   }
 
-  /** Nothing more comes. Returns what its reader has not got: all of it, or nothing. */
+  /** Ends the response. Returns the buffered body, which is empty if it was streamed. */
   byte[] end() {
     hasEnded = true;
     if (late != null) {

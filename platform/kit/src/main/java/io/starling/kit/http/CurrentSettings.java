@@ -7,10 +7,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The sections of the configuration as they are in effect, and the content of their TLS files. The
- * node replaces both after a reload or a rotation. Only keys that {@linkplain
- * io.starling.settings.Applies#AT_RELOAD apply at a reload} ever change, so a feature asks for
- * those at each connection or request.
+ * The current configuration sections, and the content of their TLS files. The node replaces both
+ * after a reload or a rotation. Only keys that {@linkplain io.starling.settings.Applies#AT_RELOAD
+ * apply at a reload} ever change, so a feature reads those for each connection or request.
  *
  * <p>Threads: safe for all.
  */
@@ -21,7 +20,7 @@ public final class CurrentSettings {
 
   private volatile State state = new State(0, Map.of(), Map.of());
 
-  /** Creates settings that are still as they were at the start. */
+  /** Creates settings that keep their startup values until replaced. */
   public CurrentSettings() {}
 
   /** Follows a feature's section, {@code outbound} or {@code security.oauth2}. */
@@ -30,7 +29,7 @@ public final class CurrentSettings {
     return () -> (S) state.sections.getOrDefault(started.getClass(), started);
   }
 
-  /** Puts other values into effect. */
+  /** Applies new values. */
   public synchronized void replace(
       Collection<Record> sections, Map<ClientTls, TlsMaterial> certificates) {
     Map<Class<?>, Record> byType = new HashMap<>();

@@ -8,19 +8,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections to one service that nobody uses. The latest one is used first, so that those that
- * are too many grow old and are closed. One timer looks after all: one for each request would still
- * be there long after it.
+ * The pool of idle connections to one service. It is LIFO, so surplus connections time out and
+ * close. One timer serves the whole pool, because a timer per request would long outlive its
+ * request.
  *
  * <p>Threads: confined to its loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // The timer runs until there are none.
+@SuppressWarnings("FutureReturnValueIgnored") // The timer runs until the pool is empty.
 final class IdleConnections {
 
   private static final int MOST = 64;
   private static final long REST_NANOS = Duration.ofSeconds(30).toNanos();
 
-  /** After this time services may close them: some do after two seconds. */
+  /** Some services close an idle connection after only two seconds. */
   private static final long SAFE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private record Idle(UpstreamConnection connection, long since) {}
@@ -28,7 +28,7 @@ final class IdleConnections {
   private final EventLoop loop;
   private final ConnectionReuse reuse;
 
-  /** The latest first. */
+  /** Most recently used first. */
   private final Deque<Idle> connections = new ArrayDeque<>();
 
   private boolean isWatched;
@@ -43,14 +43,14 @@ final class IdleConnections {
     reuse.suspend(loop.ticker().nanoTime());
   }
 
-  /** Takes one out that can be used; null when there is none. */
+  /** Takes a usable connection; null if there is none. */
   @Nullable UpstreamConnection take() {
     return take(REST_NANOS);
   }
 
   /**
-   * Takes one out that was used just now, so that the service does not close it while a request is
-   * on its way which nobody may repeat; null when there is none.
+   * Takes a recently used connection, which the service is unlikely to close during a
+   * non-idempotent request; null if there is none.
    */
   @Nullable UpstreamConnection takeSafe() {
     return take(SAFE_NANOS);
@@ -72,7 +72,7 @@ final class IdleConnections {
     return null;
   }
 
-  /** Keeps one for a while, if it can be used again. */
+  /** Pools a connection, or closes it if it is not reusable. */
   void keep(UpstreamConnection connection) {
     if (!connection.isUsable() || !reuse.isAllowed(loop.ticker().nanoTime())) {
       connection.close();

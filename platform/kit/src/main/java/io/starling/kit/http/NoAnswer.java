@@ -3,7 +3,7 @@ package io.starling.kit.http;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A service was reached, and has given no answer that could be used. The message says why. */
+/** A service was reached, but sent no usable response. The message says why. */
 public final class NoAnswer extends IOException {
 
   private static final long serialVersionUID = 1;

@@ -28,7 +28,7 @@ public final class OutboundPolicy {
   /** Public addresses only, without a proxy. */
   public static final OutboundPolicy DEFAULT = of(OutboundSettings.DEFAULT, Map.of());
 
-  /** Where connections may go at one moment, and how they get there. */
+  /** A snapshot of the allow-list and the proxy. */
   record Reach(Predicate<InetAddress> addresses, HostList hosts, @Nullable HttpProxy proxy) {
 
     /** Returns whether a service is allowed by its name, whatever its address is. */
@@ -139,7 +139,7 @@ public final class OutboundPolicy {
   }
 
   /**
-   * Returns this policy with the authorities and the client certificate that some files have.
+   * Returns this policy with the authorities and the client certificate from the given files.
    *
    * @throws IllegalArgumentException if the files are unusable now
    */

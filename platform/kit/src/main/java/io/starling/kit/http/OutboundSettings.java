@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The section {@code outbound}: where HTTP requests may go, and how they get there. */
+/** The section {@code outbound}: the allow-list, proxy and trust store of HTTP requests. */
 public record OutboundSettings(
     @Key(
             fallback = "[]",

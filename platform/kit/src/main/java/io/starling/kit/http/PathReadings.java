@@ -29,7 +29,7 @@ public final class PathReadings {
 
   private PathReadings() {}
 
-  /** Returns a path as it is sent, and all that normalization can make of it. */
+  /** Returns a path and all its possible normalized forms. */
   public static Set<String> of(String path) {
     if (!path.contains("%")
         && !path.contains(";")

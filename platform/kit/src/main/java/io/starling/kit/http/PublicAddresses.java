@@ -7,9 +7,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The addresses that anybody could reach (IANA, "Special-Purpose Address Registries"), and those
- * that somebody has allowed. What only this machine or its network can reach is no place for
- * requests that strangers cause.
+ * Accepts public addresses (IANA, "Special-Purpose Address Registries") and explicitly allowed
+ * networks. This prevents SSRF: untrusted clients must not cause requests to this machine or its
+ * private network.
  */
 final class PublicAddresses implements Predicate<InetAddress> {
 
@@ -43,7 +43,6 @@ final class PublicAddresses implements Predicate<InetAddress> {
 
   private final List<Cidr> allowed;
 
-  /** Makes them, with networks that are allowed besides. */
   PublicAddresses(List<Cidr> allowed) {
     this.allowed = List.copyOf(allowed);
   }

@@ -8,10 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where an HTTP service is.
+ * The address of an HTTP service.
  *
  * @param port never 0
- * @param basePath what stands in front of all its paths; empty, or begins with a slash
+ * @param basePath the prefix of all its paths; empty, or starts with a slash
  */
 public record Upstream(boolean isTls, String host, int port, String basePath) {
 
@@ -19,14 +19,14 @@ public record Upstream(boolean isTls, String host, int port, String basePath) {
   private static final int HTTPS = 443;
   private static final int PORT_MAX = 65_535;
 
-  /** {@link URI#getHost} refuses underscores, which the names of containers often have. */
+  /** {@link URI#getHost} refuses underscores, which are common in container names. */
   private static final Pattern AUTHORITY =
       Pattern.compile("(\\[[^]]++]|\\w[\\w.-]*+)(?::(\\d{1,5})?)?");
 
   /**
-   * Reads a URL such as {@code https://api.example.com/v2}. A host without a scheme is one of HTTP.
+   * Parses a URL such as {@code https://api.example.com/v2}. The scheme defaults to HTTP.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if the URL is invalid
    */
   public static Upstream of(String url) {
     try {
@@ -47,7 +47,7 @@ public record Upstream(boolean isTls, String host, int port, String basePath) {
       }
 
     } catch (URISyntaxException malformed) {
-      // As one that lacks its host.
+      // Reported below, like a missing host.
     }
     boolean mayHaveSecrets = url.indexOf('@') >= 0 || url.indexOf('?') >= 0;
     throw new IllegalArgumentException(
@@ -71,7 +71,7 @@ public record Upstream(boolean isTls, String host, int port, String basePath) {
     return url.getRawQuery() == null ? path : path + "?" + url.getRawQuery();
   }
 
-  /** Returns the header {@code Host} of requests. */
+  /** Returns the value of the {@code Host} header. */
   public String authority() {
     String name = host.indexOf(':') < 0 ? host : "[" + host + "]";
     return port == (isTls ? HTTPS : HTTP) ? name : name + ":" + port;

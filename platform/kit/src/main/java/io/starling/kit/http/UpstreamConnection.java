@@ -23,31 +23,31 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a service: one request at a time. It goes back to the idle ones when it is clean:
- * the request has left, the answer has come whole, and nothing has come behind it.
+ * A connection to a service, with one request at a time. It returns to the pool only if the request
+ * was fully written, the response is complete, and no bytes followed it.
  *
  * <p>Threads: confined to its loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+@SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
 final class UpstreamConnection extends SimpleChannelInboundHandler<HttpObject> {
 
-  /** Hears what came of a request: one of these, once, but for {@link #passedOn}. */
+  /** Receives exactly one outcome per request, which {@link #passedOn} may precede. */
   interface Outcome {
 
-    /** Called when a reader gets the beginning: the request is not repeated any more. */
+    /** Called when streaming starts. The request is no longer retried. */
     void passedOn();
 
-    /** Called when the service has answered. */
+    /** Called when the response is complete. */
     void answered(Upstreams.Response response);
 
     /**
-     * Called when there will be no answer.
+     * Called when the request fails before streaming.
      *
-     * @param hasBegun whether a part of one has come
+     * @param hasBegun whether part of a response has arrived
      */
     void failed(Throwable cause, boolean hasBegun);
 
-    /** Called when an answer has no end of which its reader has the beginning. */
+    /** Called when a streamed response is cut off. */
     void brokenOff(Throwable cause);
   }
 
@@ -68,29 +68,29 @@ final class UpstreamConnection extends SimpleChannelInboundHandler<HttpObject> {
   private @Nullable AnswerReader reader;
   private @Nullable ChannelFuture written;
 
-  /** The answer whose body is coming. */
+  /** The response whose body is arriving. */
   private @Nullable ComingAnswer coming;
 
-  /** Whether an answer has come since the last look at what else has come. */
+  /** Whether a response has completed during the current read. */
   private boolean isAnswered;
 
   /** Whether the request has {@code Connection: close}. */
   private boolean isLastRequest;
 
-  /** The channel may still be open for a while: TLS says farewell. */
+  /** The channel can stay open a little longer, for the TLS close_notify. */
   private boolean isClosed;
 
   /**
-   * Makes one of a channel that is about to open.
+   * Adds the HTTP handlers to a channel.
    *
-   * @param idle where it goes when nobody uses it
-   * @param bodyMax of an answer that is wanted whole, in octets
+   * @param idle the pool to which the connection returns
+   * @param bodyMax the size limit of a buffered body, in bytes
    */
   UpstreamConnection(Channel channel, IdleConnections idle, int bodyMax) {
     this.channel = channel;
     this.idle = idle;
     this.bodyMax = bodyMax;
-    channel.config().setAutoClose(false); // The answer may be there when the request has not left.
+    channel.config().setAutoClose(false); // A response can precede the end of the write.
     channel.pipeline().addLast(new HttpRequestEncoder(), decoder, this);
   }
 
@@ -104,7 +104,6 @@ final class UpstreamConnection extends SimpleChannelInboundHandler<HttpObject> {
     return Dialer.isOutdated(channel);
   }
 
-  /** Sends a request. */
   void send(FullHttpRequest request, @Nullable AnswerReader reader, Outcome outcome) {
     waiting = outcome;
     this.reader = reader;
@@ -119,7 +118,7 @@ final class UpstreamConnection extends SimpleChannelInboundHandler<HttpObject> {
         });
   }
 
-  /** Closes it, unless it is done with a request and may be about the next one. */
+  /** Closes the connection, unless this request has ended and another may be using it. */
   void giveUp(Outcome outcome) {
     if (outcome.equals(waiting)) {
       waiting = null;
@@ -160,7 +159,7 @@ final class UpstreamConnection extends SimpleChannelInboundHandler<HttpObject> {
           answer(begun.head(), begun.end());
         }
       }
-      default -> close(); // The rest of what was malformed.
+      default -> close(); // The rest of a malformed response.
     }
   }
 
@@ -227,7 +226,7 @@ final class UpstreamConnection extends SimpleChannelInboundHandler<HttpObject> {
     close();
   }
 
-  /** Returns whether the service has gone. What it has sent before can still be read. */
+  /** Returns whether the service has disconnected. Its earlier bytes can still be read. */
   private static boolean isOfSocket(Throwable cause) {
     return cause instanceof IOException && !(cause instanceof SSLException);
   }

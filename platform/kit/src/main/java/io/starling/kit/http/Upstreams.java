@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // Failures reach the response.
 public final class Upstreams implements AutoCloseable {
 
-  /** Statuses that are errors for who asks. */
+  /** The lowest status that marks a client span as failed. */
   private static final int FIRST_OF_ERRORS = 400;
 
   private static final Set<HttpMethod> IDEMPOTENT =
@@ -42,19 +42,19 @@ public final class Upstreams implements AutoCloseable {
           HttpMethod.OPTIONS,
           HttpMethod.valueOf("QUERY"));
 
-  /** Services want to be told that there is none (RFC 9110, section 8.6). */
+  /** These need {@code Content-Length} even without a body (RFC 9110, section 8.6). */
   private static final Set<HttpMethod> USUALLY_WITH_BODY =
       Set.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH);
 
   /**
    * A request.
    *
-   * @param target path and query, behind the base path of the service
-   * @param headers without those of the connection, which are added here; taken over
-   * @param connectTimeout how long a connection may take to open
-   * @param timeout how long the answer may take in all, unless its reader gives it more time
-   * @param retries how often it is sent again when no answer has come, if that does no harm, after
-   *     pauses that grow
+   * @param target path and query, appended to the service's base path
+   * @param headers modified by the client, which sets {@code Host} and {@code Content-Length}
+   * @param connectTimeout the time limit for opening a connection
+   * @param timeout the time limit for the whole response, unless the reader extends it
+   * @param retries the maximum number of retries, with backoff, of a request without a response
+   *     that is idempotent or was never sent
    * @param reader receives responses as they arrive; null if they are not streamed
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -68,7 +68,7 @@ public final class Upstreams implements AutoCloseable {
       int retries,
       @Nullable AnswerReader reader) {
 
-    /** A request whose answer is wanted as a whole. */
+    /** Creates a request whose response is buffered. */
     public Request(
         HttpMethod method,
         String target,
@@ -94,7 +94,7 @@ public final class Upstreams implements AutoCloseable {
     }
   }
 
-  /** An answer, without the body when a reader has taken it as it came. */
+  /** A response. The body is empty if it was streamed to a reader. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Response(int status, HttpHeaders headers, byte[] body) {}
 
@@ -120,7 +120,10 @@ public final class Upstreams implements AutoCloseable {
   /** Opened by failures to connect. */
   private final Breakers connectionBreakers;
 
-  /** Opened by requests without a response. They are the same, except for {@link #forOperation}. */
+  /**
+   * Opened by requests without a response. Same as {@code connectionBreakers}, except in {@link
+   * #forOperation}.
+   */
   private final Breakers breakers;
 
   /**
@@ -219,7 +222,7 @@ public final class Upstreams implements AutoCloseable {
         : connectionBreakers.refusal(upstream);
   }
 
-  /** Records a request of a trace, which the service then belongs to. */
+  /** Records a client span for a traced request, and propagates its context. */
   private void trace(Upstream upstream, Request request, CompletableFuture<Response> answer) {
     TraceContext came = TraceContext.of(request.headers::get);
     if (came == null) {

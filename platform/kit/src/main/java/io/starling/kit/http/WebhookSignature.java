@@ -54,7 +54,7 @@ public final class WebhookSignature {
     return "v1," + Base64.getEncoder().encodeToString(hmac("HmacSHA256", key, start, body));
   }
 
-  /** Returns the HMAC of a start followed by a body, with an algorithm such as {@code HmacSHA1}. */
+  /** Returns the HMAC of a prefix and a body, with an algorithm such as {@code HmacSHA1}. */
   public static byte[] hmac(String algorithm, byte[] key, byte[] start, byte[] body) {
     Mac mac = Hashes.hmac(algorithm, key);
     mac.update(start);
