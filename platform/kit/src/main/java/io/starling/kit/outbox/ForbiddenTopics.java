@@ -9,15 +9,15 @@ import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /**
- * The topics of one entry that its receiver forbids. An entry that is durable only by default
- * passes over a topic that has been forbidden for 15 seconds, if the receiver has accepted another
- * topic since. A {@link TopicDetour} applies this to an outbox.
+ * The topics of one bridge entry that its receiver forbids. An entry that is durable only by
+ * default skips a topic that has been forbidden for 15 seconds, if the receiver has accepted
+ * another topic since. A {@link TopicDetour} applies this to an outbox.
  *
  * <p>Threads: safe for all.
  */
 public final class ForbiddenTopics {
 
-  /** The cause with which the events that were passed over are counted. */
+  /** The loss cause of skipped events. */
   public static final LossCause CAUSE =
       LossCause.durable(
           "forbidden",
@@ -43,7 +43,7 @@ public final class ForbiddenTopics {
   private final boolean isEnabled;
   private final LongSupplier nanoTime;
 
-  /** The topic that was refused last comes last. */
+  /** In order of the latest refusal, oldest first. */
   private final SequencedMap<String, FirstRefusal> topics = new LinkedHashMap<>(0, 0.75f, true);
 
   private long overtakings;
@@ -54,14 +54,14 @@ public final class ForbiddenTopics {
     this.nanoTime = nanoTime;
   }
 
-  /** Returns the topics of an entry that has no setting for refused events. */
+  /** Returns an instance for an entry that has no setting for refused events. */
   public static ForbiddenTopics of(
       Durability durability, MatchPolicy match, LongSupplier nanoTime) {
     return new ForbiddenTopics(
         durability == Durability.DURABLE_BY_DEFAULT && match != MatchPolicy.EXACT, nanoTime);
   }
 
-  /** Returns the topics of an entry that passes over none. */
+  /** Returns an instance that never skips a topic. */
   public static ForbiddenTopics none() {
     return new ForbiddenTopics(false, () -> 0);
   }
@@ -94,8 +94,8 @@ public final class ForbiddenTopics {
   }
 
   /**
-   * Notes an accepted event. It says something about other topics only if it has overtaken a
-   * refused event, because an answer to an earlier event can precede a change of the grants.
+   * Notes an accepted event. It is evidence about other topics only if it has overtaken a refused
+   * event, because the reply to an earlier event can precede a change of the grants.
    */
   synchronized void accepted(String topic, boolean hasOvertaken) {
     topics.remove(topic);
@@ -106,7 +106,7 @@ public final class ForbiddenTopics {
     overtakings += hasOvertaken ? 1 : 0;
   }
 
-  /** Returns whether an event of a topic is passed over if the receiver refuses it again. */
+  /** Returns whether a topic's event is skipped if the receiver refuses it again. */
   public synchronized boolean isPassedOver(String topic) {
     FirstRefusal first = topics.get(topic);
     return first != null && verdict(first) == Verdict.PASS_OVER;

@@ -64,7 +64,6 @@ public final class Outbox<M, P> {
       this.isRereadable = isRereadable;
     }
 
-    /** Returns what was added. */
     public M message() {
       return message;
     }
@@ -227,8 +226,8 @@ public final class Outbox<M, P> {
   }
 
   /**
-   * Removes a message that is given up. If its source can be read again, a restart finds the
-   * message until the position has passed it, so it is counted only then, like a {@link #gap}.
+   * Drops a message. If its source can be read again, a restart finds the message until the
+   * position has passed it, so the loss is counted only then, like a {@link #gap}.
    *
    * @param count counts the loss, and must not block
    */

@@ -13,13 +13,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leads an outbox past the events of {@link ForbiddenTopics}, to learn whether the receiver accepts
- * another topic. A round sends the oldest event of each topic, one at a time, and holds the others.
- * The first accepted event ends the round, so no second one overtakes a held event.
+ * Lets other events overtake those of {@link ForbiddenTopics}, to learn whether the receiver
+ * accepts another topic. A round sends the oldest event of each topic, one at a time, and holds the
+ * others. The first accepted event ends the round, so no second one overtakes a held event.
  *
- * <p>Forbidden events can fill the outbox before another topic appears. They then leave the memory,
- * except for one that keeps the position from passing them, and are {@linkplain #mustReread read
- * again} later.
+ * <p>Forbidden events can fill the outbox before another topic appears. They are then evicted,
+ * except for one that pins the position, and are {@linkplain #mustReread read again} later.
  *
  * <p>Threads: one at a time, like the sender of the outbox.
  *
@@ -44,7 +43,7 @@ public final class TopicDetour<M> {
       new TreeSet<>(Comparator.comparingLong(Entry::number));
   private final Set<String> heldTopics = new HashSet<>();
 
-  /** Whether an event is held for good, because later ones may have left the memory. */
+  /** Whether an event is held permanently, because later ones may have been evicted. */
   private boolean isPinned;
 
   private boolean wasAcceptedSincePin;
@@ -61,7 +60,7 @@ public final class TopicDetour<M> {
     this.release = release;
   }
 
-  /** Takes the place of {@link Outbox#next}. */
+  /** Replaces {@link Outbox#next}. */
   public @Nullable Entry<M> next() {
     if (mustReread()) {
       return null;

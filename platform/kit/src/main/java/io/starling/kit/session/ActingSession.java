@@ -40,19 +40,19 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WAMP session that acts for requests with the same credentials: it has proven who they are of,
- * and makes their calls. It leaves when nobody has needed it for a while, when it is old, so that
- * credentials are looked at again, and when the token ends that they are.
+ * A pooled WAMP session that logs in once, and makes the calls of all requests with the same
+ * credentials. It leaves when it is idle, when its token expires, or at a maximum age, so that the
+ * credentials are checked again.
  *
  * <p>Threads: lives on the loop of its {@link LocalClient}; {@link #call} and {@link #retire} are
  * for any thread.
  */
 public final class ActingSession {
 
-  /** In which whoever watches topics in a session that is old moves to the next one. */
+  /** How long the watchers of a retired session have to move to its successor. */
   private static final Duration MOVING = Duration.ofSeconds(10);
 
-  /** What an outcome takes that nobody else counts: the router's own are the largest. */
+  /** The size limit of an outcome without a memory account. Built-in results are the largest. */
   private static final long OUTCOME_MAX = Runtime.getRuntime().maxMemory() / 4;
 
   /** The lifetime for a token that is accepted after its expiry, because clocks differ. */
@@ -68,15 +68,15 @@ public final class ActingSession {
   @FunctionalInterface
   public interface Connector {
 
-    /** Connects a client that came from somewhere. */
+    /** Connects a client with the given origin. */
     LocalClient connect(Origin origin, LocalClient.Receiver receiver);
   }
 
   /**
-   * How long sessions stay.
+   * The time limits of a session.
    *
-   * @param idle without a call
-   * @param life in all
+   * @param idle the maximum time without a call
+   * @param life the maximum age
    */
   public record Times(Duration idle, Duration life) {}
 
@@ -113,8 +113,7 @@ public final class ActingSession {
   /**
    * Opens a session.
    *
-   * @param opened is told when it is open, or {@link ApiError}
-   * @param owner of the session
+   * @param opened completes with the session, or fails with {@link ApiError}
    */
   static void open(
       Connector connector,
@@ -132,25 +131,23 @@ public final class ActingSession {
     CompletableFuture<?> _ =
         opened.whenComplete(
             (_, refused) -> {
-              if (refused instanceof TimeoutException) { // Nobody waits for the login any more.
+              if (refused instanceof TimeoutException) { // The caller has stopped waiting.
                 acting.local.client().disconnect();
               }
             });
   }
 
-  /** Returns the realm that it is in. */
   public Uri realm() {
     return credential.realm();
   }
 
-  /** Returns who they are, by the router's word. */
+  /** Returns the authid that the router assigned. */
   public String authid() {
     return String.valueOf(welcome.get("authid"));
   }
 
   /**
-   * Returns who they are each time that they log in; empty for who does not say, whose authid
-   * changes.
+   * Returns a name that is stable across logins; empty for an anonymous user, whose authid changes.
    */
   public String user() {
     return credential.isAnonymous() ? "" : authid();
@@ -160,17 +157,16 @@ public final class ActingSession {
     return credential.methods().contains("oauth2");
   }
 
-  /** Returns the client that acts for them, as their token says; empty for none. */
+  /** Returns the token's OAuth 2 client id; empty for none. */
   public String clientId() {
     return clientId;
   }
 
-  /** Returns the id of the session. */
   public long id() {
     return id;
   }
 
-  /** Returns what the router has said at the login: details of WELCOME. */
+  /** Returns the details of WELCOME. */
   public Map<String, Object> welcome() {
     return welcome;
   }
@@ -178,10 +174,9 @@ public final class ActingSession {
   // ---------------------------------------------------------------------------- calls
 
   /**
-   * Encodes long arguments for a call or an event, on the thread of who has them: a loop would let
-   * its other clients wait.
+   * Encodes large arguments on the calling thread, so that they do not block an event loop.
    *
-   * @throws ApiError when no message can have them
+   * @throws ApiError if they cannot be encoded in a message
    */
   public static Payload encoded(Payload payload) {
     try {
@@ -192,21 +187,21 @@ public final class ActingSession {
   }
 
   /**
-   * Calls a procedure; from any thread. When this session has left just now, the one that follows
-   * it makes the call.
+   * Calls a procedure; from any thread. If this session has just left, its successor makes the
+   * call.
    *
-   * @return the outcome, on the loop of the session or another thread, or {@link SessionEnded}; or
-   *     {@link ApiError} when there is no session that follows
+   * @return completes on the session's loop or another thread; fails with {@link SessionEnded}, or
+   *     with {@link ApiError} if there is no successor
    */
   public CompletableFuture<CallOutcome> call(Uri procedure, Payload payload, CallOptions options) {
     return call(procedure, payload, options, new ValueBound(OUTCOME_MAX));
   }
 
   /**
-   * Calls a procedure as {@link #call(Uri, Payload, CallOptions)}.
+   * Like {@link #call(Uri, Payload, CallOptions)}, with a memory account.
    *
-   * @param memory is told about how many bytes the outcome takes, before it is made, and may throw:
-   *     then there is no outcome but that
+   * @param memory is charged with the outcome's estimated bytes before parsing; if it throws, the
+   *     call fails
    */
   public CompletableFuture<CallOutcome> call(
       Uri procedure, Payload payload, CallOptions options, LongConsumer memory) {
@@ -256,9 +251,8 @@ public final class ActingSession {
   /**
    * Publishes an event; from any thread.
    *
-   * @param options with {@code acknowledge}
-   * @return a result whose keyword {@code publication_id} is that of the event, as from {@link
-   *     #call}
+   * @param options must set {@code acknowledge}
+   * @return as for {@link #call}; the result's keyword {@code publication_id} identifies the event
    */
   public CompletableFuture<CallOutcome> publish(
       Uri topic, Payload payload, PublishOptions options) {
@@ -272,8 +266,8 @@ public final class ActingSession {
   }
 
   /**
-   * Like {@link #publish}, but first asks the other nodes for the event's deduplication id. This
-   * node was not told the ids of the time when it was down.
+   * Like {@link #publish}, but first looks up the deduplication id on the other nodes, because this
+   * node misses the ids published while it was down.
    */
   public CompletableFuture<CallOutcome> publishUnlessStored(
       Uri topic, Payload payload, PublishOptions options) {
@@ -284,10 +278,10 @@ public final class ActingSession {
   }
 
   /**
-   * Calls a procedure that may take its time; from any thread.
+   * Starts a call with progressive results; from any thread.
    *
-   * @param progress takes results that are not the last one, on the loop of the session
-   * @param memory as of {@link #call(Uri, Payload, CallOptions, LongConsumer)}
+   * @param progress receives them on the session's loop
+   * @param memory see {@link #call(Uri, Payload, CallOptions, LongConsumer)}
    */
   public RunningCall start(
       Uri procedure,
@@ -336,17 +330,17 @@ public final class ActingSession {
   }
 
   /**
-   * A topic that is watched.
+   * A watch on a topic.
    *
-   * @param begun is complete when no event is missed any more, or when none will come
-   * @param end ends it
+   * @param begun completes when the subscription is active, or has failed
+   * @param end stops the watch
    */
   public record Watched(CompletableFuture<@Nullable Void> begun, Runnable end) {}
 
   /**
    * Subscribes to a topic until the session ends; from any thread.
    *
-   * @param action is run at each event, on the loop of the session
+   * @param action runs for each event, on the session's loop
    */
   public Watched watch(Uri topic, Runnable action) {
     CompletableFuture<@Nullable Void> begun = new CompletableFuture<>();
@@ -364,12 +358,12 @@ public final class ActingSession {
     return new Watched(begun, () -> local.execute(() -> watches.remove(session, topic, action)));
   }
 
-  /** Counts as a call: a session that nobody needs leaves after a while. */
+  /** Resets the idle timeout, as a call does. */
   public void keep() {
     local.execute(() -> used = System.nanoTime());
   }
 
-  /** Returns whether it makes calls, as far as is known. */
+  /** Returns whether the session accepts calls. The value can be stale. */
   public boolean isOpen() {
     return !hasEnded && !isRetired && ends - System.nanoTime() > 0;
   }
@@ -384,12 +378,11 @@ public final class ActingSession {
   }
 
   /**
-   * What is asked of the router.
+   * A request to the router.
    *
-   * @param outcome is told what comes of it
-   * @param progress takes results that are not the last one
-   * @param memory for the outcome
-   * @param sending makes the request in a session, on its loop
+   * @param progress receives progressive results
+   * @param memory is charged with the outcome
+   * @param sending sends the request in a session, on its loop
    */
   private record Request(
       CompletableFuture<CallOutcome> outcome,
@@ -448,8 +441,8 @@ public final class ActingSession {
     }
   }
 
-  /** This session has left between the look for it and the request. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The outcome is told of each failure.
+  /** Retries in the successor, because this session left after it was looked up. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Failures reach the outcome.
   private void repeat(Request request) {
     owner
         .successor()
@@ -517,8 +510,8 @@ public final class ActingSession {
   }
 
   /**
-   * Takes no more calls, and leaves when those that are open have been answered, and whoever
-   * watches topics has had time to do so in another session.
+   * Stops accepting calls. Leaves once the open calls are answered, and the watchers have had time
+   * to move to another session.
    */
   void retire() {
     if (!local.execute(this::retireHere)) {
@@ -552,7 +545,7 @@ public final class ActingSession {
     local.client().disconnect();
   }
 
-  /** Hears of the login and of the end; a session that only calls hears of nothing else. */
+  /** Handles the login, the events of watched topics, and the session's end. */
   private final class Observer implements SessionObserver {
 
     @Override

@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request says of who makes it (RFC 9110, section 11): a user and a password by {@code
- * Basic} (RFC 7617), or by {@code Bearer} (RFC 6750) a ticket of a user or a token of an issuer
- * that the realm trusts.
+ * The credentials of an HTTP request (RFC 9110, section 11). {@code Basic} (RFC 7617) carries a
+ * user and password. {@code Bearer} (RFC 6750) carries a ticket, or a token from an issuer that the
+ * realm trusts.
  *
- * @param realm whose user it is
- * @param methods the WAMP methods that it can do
- * @param authid the user that is claimed; null when the secret tells
+ * @param realm the user's realm
+ * @param methods the WAMP authentication methods to offer
+ * @param authid the claimed user; null if the secret identifies the user
  * @param secret password or token
  */
 public record Credential(Uri realm, List<String> methods, @Nullable String authid, String secret) {
@@ -40,9 +40,9 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
   private static final Pattern BARE_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
   /**
-   * Reads the header {@code Authorization} of a request.
+   * Parses an {@code Authorization} header.
    *
-   * @throws ApiError when there is none, or one that is not understood
+   * @throws ApiError if it is missing, malformed or unsupported
    */
   public static Credential of(Uri realm, @Nullable String header) {
     if (header == null) {
@@ -57,14 +57,14 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
     throw unauthorized(realm, "authentication_required", "only Basic and Bearer are supported");
   }
 
-  /** Of a user with a password. */
+  /** Returns a password credential. */
   public static Credential password(Uri realm, String authid, String password) {
     return new Credential(realm, PASSWORD, authid, password);
   }
 
   /**
-   * Returns what a client of OAuth 2 may mean by this. It has to write its name and secret as in a
-   * form, with a plus sign for a space (RFC 6749, section 2.3.1), but many send them as they are.
+   * Returns the possible decodings of OAuth 2 client credentials. A client must form-encode its id
+   * and secret, with a plus sign for a space (RFC 6749, section 2.3.1), but many do not.
    */
   public List<Credential> ofClient() {
     return Stream.of(decoded("%2B"), decoded("%20")).distinct().toList();
@@ -81,11 +81,11 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
   }
 
   /**
-   * Returns the same, of a request. A browser adds a password that it remembers to the requests of
-   * any web page, so that proves nothing when a stranger's page makes them; a token is added by its
-   * script.
+   * Returns this credential after a CSRF check. A browser adds a saved password to any page's
+   * requests, so a password from an untrusted page proves nothing. A token is safe, because the
+   * page's script adds it.
    *
-   * @throws ApiError when it proves nothing
+   * @throws ApiError for a password from an untrusted page
    */
   public Credential sentBy(HttpExchange exchange) {
     if (methods.equals(PASSWORD) && !exchange.isPageTrusted()) {
@@ -98,7 +98,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
     return this;
   }
 
-  /** Of somebody who does not say who they are. */
+  /** Returns an anonymous credential. */
   public static Credential anonymous(Uri realm) {
     return new Credential(realm, ANONYMOUS, null, "");
   }
@@ -127,7 +127,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
     return new ApiError(401, code, text).challenged("Cookie realm=\"" + quotable(realm) + "\"");
   }
 
-  /** Returns whether it says nothing, and so is no secret. */
+  /** An anonymous credential has no secret. */
   boolean isAnonymous() {
     return methods.equals(ANONYMOUS);
   }
@@ -137,9 +137,9 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
   }
 
   /**
-   * Of somebody who has a ticket.
+   * Returns a ticket credential.
    *
-   * @throws ApiError when it is none
+   * @throws ApiError if the string is not a ticket
    */
   public static Credential ticket(Uri realm, @Nullable String ticket) {
     if (ticket == null || !Tickets.isTicket(ticket)) {
@@ -157,7 +157,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
         return password(realm, pair.substring(0, colon), pair.substring(colon + 1));
       }
     } catch (IllegalArgumentException malformed) {
-      // As one without a colon.
+      // Reported below, like a missing colon.
     }
     throw ApiError.invalid("the Basic credentials are not user:password in base64");
   }
@@ -168,7 +168,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
         : new Credential(realm, List.of("oauth2"), null, token);
   }
 
-  /** Returns whose ticket it claims to be; the router verifies it. */
+  /** Returns the ticket's unverified subject. The router verifies it. */
   private static String subject(String ticket) {
     if (claims(ticket).get("sub") instanceof String subject) {
       return subject;
@@ -176,7 +176,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
     throw ApiError.invalid("the ticket is malformed");
   }
 
-  /** Returns what a token says; nothing when it is malformed. */
+  /** Returns a token's claims; empty if it is malformed. */
   private static Map<?, ?> claims(String token) {
     String[] parts = token.split("\\.", -1);
     try {
@@ -190,9 +190,9 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
   }
 
   /**
-   * Returns how long this is good, once it has been found good: a token until it expires.
+   * Returns how long a successful login stays valid, which for a token is until its expiry.
    *
-   * @param longest for what does not say
+   * @param longest the upper limit, and the result if there is no expiry
    */
   public Duration timeLeft(Duration longest) {
     boolean isToken = methods.contains("ticket") || methods.contains("oauth2");
@@ -205,12 +205,12 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
         : longest;
   }
 
-  /** Returns the client that a token was issued to; empty when it does not say. */
+  /** Returns the token's {@code client_id} claim; empty if it has none. */
   String clientId() {
     return claims(secret).get("client_id") instanceof String client ? client : "";
   }
 
-  /** Returns the answer to a request whose credentials are missing or wrong. */
+  /** Returns the 401 error for missing or wrong credentials. */
   private static ApiError unauthorized(Uri realm, String code, String text) {
     String name = quotable(realm);
     return new ApiError(401, code, text)
@@ -218,12 +218,12 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
             "Basic realm=\"" + name + "\", charset=\"UTF-8\"", "Bearer realm=\"" + name + "\"");
   }
 
-  /** Returns the name of a realm as it may stand between quotes in a header. */
+  /** Returns a realm name that is safe in a quoted header value. */
   public static String quotable(Uri realm) {
     return realm.text().replaceAll("[^\\x21\\x23-\\x5B\\x5D-\\x7E]", "_");
   }
 
-  /** Returns the answer to a request whose login the router has refused. */
+  /** Maps the router's refusal of a login to an HTTP error. */
   ApiError refused(Uri reason, String text) {
     ApiError error = ApiError.of(reason, text);
     if (reason.equals(WampUris.NO_MATCHING_AUTH_METHOD)) {
@@ -232,7 +232,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
           error.code(),
           "this realm does not allow this authentication scheme from this address");
     }
-    if (reason.equals(WampUris.AUTHENTICATION_FAILED)) { // Too many have failed, or too many try.
+    if (reason.equals(WampUris.AUTHENTICATION_FAILED)) { // Too many failures or attempts.
       return new ApiError(429, error.code(), text);
     }
     if (reason.equals(WampUris.NO_SUCH_REALM)) {
@@ -246,7 +246,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
         : unauthorized(realm, error.code(), text);
   }
 
-  /** Returns whether the answer takes as long as deriving a key does. */
+  /** Returns whether a challenge needs a slow key derivation. */
   public static boolean takesLong(Challenge challenge) {
     return challenge.authMethod().equals("wampcra") && challenge.extra().containsKey("salt");
   }

@@ -5,8 +5,7 @@ import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.HttpExchange;
 
 /**
- * The way in for requests of HTTP: whether a web page may make them, the session of who makes them,
- * and the memory for what is in them.
+ * The entry point of HTTP requests: an origin check, a session pool and a memory account.
  *
  * <pre>{@code
  * if (door.admits(exchange)) {
@@ -16,28 +15,28 @@ import io.starling.transport.http.HttpExchange;
  * }
  * }</pre>
  *
- * <p>Each surface has a door of its own. So whoever comes to one in masses takes no place and no
- * turn from the users of another, and a session that publishes for an API does not hide the event
- * from the same user's agent.
+ * <p>Each endpoint has its own door, so a flood at one takes no sessions or queue slots from
+ * another. Also, an event that a user publishes through an API still reaches the same user's agent,
+ * because the publishing session is a different one.
  *
  * <p>Threads: safe for all.
  *
- * @param pages that may make requests
- * @param sessions of those who make requests
- * @param values the memory for what is in requests and answers
+ * @param pages the allowed web pages
+ * @param sessions the requesters' sessions
+ * @param values the memory for request and response values
  */
 public record Door(Pages pages, SessionPool sessions, ValueMemory values) {
 
-  /** The web pages whose requests are let in; those of programs always are. */
+  /** Which web pages may make requests. Non-browser clients always may. */
   public enum Pages {
 
     /**
-     * Those that the origins of the listener admit. They need more than a password that a browser
-     * remembers: see {@link Credential#sentBy}.
+     * Pages that the listener's origins admit. A password that the browser has saved is not enough;
+     * see {@link Credential#sentBy}.
      */
     ADMITTED("the listener does not allow this web page's origin"),
 
-    /** The router's own, and those that the origins of the listener name. */
+    /** The router's own pages, and those that the listener's origins name. */
     TRUSTED(
         "a cross-origin web page cannot use the administration API, unless the"
             + " listener's origins include it");
@@ -49,9 +48,7 @@ public record Door(Pages pages, SessionPool sessions, ValueMemory values) {
     }
   }
 
-  /**
-   * Returns whether a request is let in; one that is not is answered, and its page cannot read why.
-   */
+  /** Checks a request's origin. A refused request gets a 403 response that its page cannot read. */
   public boolean admits(HttpExchange exchange) {
     boolean isAdmitted =
         switch (pages) {

@@ -30,15 +30,15 @@ final class LocalSession implements LocalClient.Receiver {
   private @Nullable LocalClient client;
 
   /**
-   * Makes one; {@link #open} follows.
+   * Creates a session; call {@link #open} next.
    *
-   * @param observer hears what the router says, on the loop
+   * @param observer is called on the loop
    */
   LocalSession(SessionObserver observer) {
     this.session = new ClientSession(message -> client().send(message), observer);
   }
 
-  /** Connects, and says HELLO. */
+  /** Connects, and sends HELLO. */
   void open(Connector connector, Origin origin, Uri realm, HelloDetails details) {
     LocalClient connected = connector.connect(origin, this);
     connected.execute(
@@ -48,7 +48,7 @@ final class LocalSession implements LocalClient.Receiver {
         });
   }
 
-  /** Returns how the node introduces itself. */
+  /** Returns the node's HELLO details. */
   static HelloDetails introduction(String agent, List<String> methods, @Nullable String authid) {
     return HelloDetails.anonymous(ClientRoles.ANNOUNCED)
         .withAgent(agent)
@@ -56,12 +56,11 @@ final class LocalSession implements LocalClient.Receiver {
         .withAuthid(authid);
   }
 
-  /** Returns what it says and hears. */
   ClientSession session() {
     return session;
   }
 
-  /** Brings work to the loop. */
+  /** Returns the connection, which also runs work on the loop. */
   LocalClient client() {
     if (client == null) {
       throw new IllegalStateException("not connected yet");
@@ -87,7 +86,7 @@ final class LocalSession implements LocalClient.Receiver {
         });
   }
 
-  /** Starts work that reports its end. It ends at once if the session has ended. */
+  /** Starts work that signals its completion. Completes at once if the session has ended. */
   CompletableFuture<@Nullable Void> withHandle(BiConsumer<SessionHandle, Runnable> work) {
     CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     Runnable end = () -> ended.complete(null);

@@ -33,13 +33,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for what comes of a call.
+ * Turns the reply to a call into its outcome.
  *
- * @param outcome is completed with it
- * @param ended is run before
- * @param progress takes results that are not the last one
- * @param memory is told what their values take, before they are made
- * @param elsewhere does what takes long on another thread, or the second thing when it cannot
+ * @param ended runs before a reply completes the outcome
+ * @param progress receives progressive results
+ * @param memory is charged before values are parsed
+ * @param elsewhere runs its first argument on another thread, or its second if it cannot
  * @param passesJson whether a sole result may stay an {@link EncodedJson}
  */
 record PendingOutcome(
@@ -51,7 +50,7 @@ record PendingOutcome(
     boolean passesJson)
     implements CallListener {
 
-  /** Longer ones are read on other threads: an event loop has other clients. */
+  /** Larger payloads are parsed on another thread, so that they do not block the loop. */
   private static final int LARGE = 64 << 10;
 
   @Override
@@ -80,9 +79,9 @@ record PendingOutcome(
   }
 
   /**
-   * Reads what has come.
+   * Parses a reply, and completes the outcome.
    *
-   * @param unread makes the error of there being no room for it
+   * @param unread adapts the error if there is no capacity to parse the reply
    */
   private void complete(
       Payload payload, Function<Payload, CallOutcome> made, UnaryOperator<ApiError> unread) {
@@ -107,7 +106,7 @@ record PendingOutcome(
         : payload;
   }
 
-  /** What a callee has sent that cannot be read fails its call alone. */
+  /** Runs a parse step. An unreadable reply fails only its own call. */
   private void attempt(Runnable reading, UnaryOperator<ApiError> unread) {
     try {
       reading.run();
@@ -129,14 +128,14 @@ record PendingOutcome(
         () -> outcome.completeExceptionally(unread.apply(ApiError.busy(SessionPool.TOO_MANY))));
   }
 
-  /** Returns what the router has refused. */
+  /** Converts an ERROR message. */
   static CallOutcome.Failure failure(Error error) {
     ValueBound bound = new ValueBound();
     return new CallOutcome.Failure(
         error.error(), args(error.payload(), bound), kwargs(error.payload(), bound));
   }
 
-  /** Waits for what comes of a publication instead. */
+  /** Returns a listener that completes the outcome for a publication. */
   RequestListener<Published> ofPublication() {
     return new RequestListener<>() {
       @Override
@@ -163,7 +162,7 @@ record PendingOutcome(
 
   @Override
   public void progressed(Result result) {
-    if (!outcome.isDone()) { // An earlier one may have failed the call.
+    if (!outcome.isDone()) { // An earlier result may have failed the call.
       attempt(() -> progress.accept(result.payload()), UnaryOperator.identity());
     }
   }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that tells of its progress, and that can be cancelled.
+ * A cancellable call in progress.
  *
  * <p>Threads: safe for all.
  */
@@ -17,7 +17,7 @@ public final class RunningCall {
 
   private final CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
 
-  /** Null until the call has been made. */
+  /** Null until the call is sent. */
   private @Nullable Runnable interruption;
 
   private boolean isCancelled;
@@ -34,12 +34,12 @@ public final class RunningCall {
     return options.withAttributes(attributes);
   }
 
-  /** Returns the outcome, or a failure as that of {@link ActingSession#call}. */
+  /** Returns the outcome, which can fail as in {@link ActingSession#call}. */
   public CompletableFuture<CallOutcome> outcome() {
     return outcome;
   }
 
-  /** Called when the call has been made. */
+  /** Called when the call is sent. */
   void begun(Runnable interruption) {
     synchronized (this) {
       this.interruption = interruption;
@@ -50,7 +50,9 @@ public final class RunningCall {
     interruption.run();
   }
 
-  /** Interrupts the callee; the outcome is an error then. Without effect on one that has ended. */
+  /**
+   * Interrupts the callee, which makes the outcome an error. Does nothing if the call has ended.
+   */
   public void cancel() {
     Runnable present;
     synchronized (this) {

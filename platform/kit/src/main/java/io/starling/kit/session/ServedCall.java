@@ -22,12 +22,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a procedure that the node serves. Its arguments are read by the thread that wants them:
- * the loop has other clients.
+ * An invocation of a procedure that the node serves. Its arguments are parsed on the thread that
+ * asks for them, so that they do not block the loop.
  *
- * <p>Threads: safe for all; but for the first answer, all are ignored.
+ * <p>Threads: safe for all; only the first answer is sent.
  */
-@SuppressWarnings("exports") // Only the session that serves calls it as a listener.
+@SuppressWarnings("exports") // Only ServingSession uses it as a listener.
 public final class ServedCall implements InvocationListener {
 
   private final ServingSession serving;
@@ -55,26 +55,26 @@ public final class ServedCall implements InvocationListener {
     this.memory = memory;
   }
 
-  /** Returns its place in a trace, or null. */
+  /** Returns the trace context, or null. */
   public @Nullable TraceContext trace() {
     return trace;
   }
 
-  /** Returns the memory for its arguments and for its answer, until that is given. */
+  /** Returns the memory account for the arguments and the answer. It closes with the answer. */
   public LongConsumer memory() {
     return memory;
   }
 
   /**
-   * Reads the positional arguments.
+   * Parses the positional arguments.
    *
-   * @throws IllegalArgumentException when they have a value that cannot be made, or too many
+   * @throws IllegalArgumentException if a value is invalid, or they exceed the memory limit
    */
   public List<@Nullable Object> args() {
     return read(() -> PendingOutcome.args(payload, memory));
   }
 
-  /** Reads the keyword arguments, as {@link #args}. */
+  /** Parses the keyword arguments, like {@link #args}. */
   public Map<String, @Nullable Object> kwargs() {
     return read(() -> PendingOutcome.kwargs(payload, memory));
   }
@@ -92,22 +92,22 @@ public final class ServedCall implements InvocationListener {
     return wantsMcpResult;
   }
 
-  /** Returns whether the caller takes progressive results. */
+  /** Returns whether the caller accepts progressive results. */
   public boolean takesProgress() {
     return open.receivesProgress();
   }
 
-  /** Runs something when nobody waits for the answer any more. */
+  /** Runs an action when the call is interrupted or the session ends. */
   public void onGivenUp(Runnable action) {
     CompletableFuture<?> _ = given.thenRun(action);
   }
 
-  /** Sends a result that is not the last one. */
+  /** Sends a progressive result. */
   public void progress(List<?> progressArgs, Map<String, ?> progressKwargs) {
     serving.execute(() -> session.progress(open, null, Payload.of(progressArgs, progressKwargs)));
   }
 
-  /** Answers. */
+  /** Sends the final result or error. */
   public void answer(CallOutcome outcome) {
     serving.execute(() -> answerHere(outcome));
   }
@@ -125,7 +125,7 @@ public final class ServedCall implements InvocationListener {
     }
   }
 
-  /** The procedure has gone meanwhile: the router asks another callee. */
+  /** Refuses a call whose procedure was unregistered, so that the router tries another callee. */
   void refuse() {
     answer(CallOutcome.Failure.of(WampUris.UNAVAILABLE, "the procedure is no longer served"));
   }
@@ -140,7 +140,7 @@ public final class ServedCall implements InvocationListener {
 
   @Override
   public void lost(SessionEnd end) {
-    memory.close(); // No answer can be given any more.
+    memory.close(); // No answer can be sent now.
     given.complete(null);
   }
 }

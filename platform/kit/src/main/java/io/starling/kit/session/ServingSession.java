@@ -39,7 +39,7 @@ import java.util.function.Consumer;
  */
 public final class ServingSession {
 
-  /** Takes calls, on the loop of the session, which must not be blocked. */
+  /** Handles calls on the session's loop, and must not block. */
   @FunctionalInterface
   public interface Procedure {
 
@@ -66,9 +66,9 @@ public final class ServingSession {
   /**
    * Joins a realm.
    *
-   * @param origin that the authenticator lets in without a proof
-   * @param values the memory for the arguments of calls
-   * @param ended is run when the session has ended, or has not come about
+   * @param origin an origin that needs no credentials
+   * @param values the memory for call arguments
+   * @param ended runs when the session ends, or fails to open
    * @return the session, or {@link ApiError}
    */
   public static CompletableFuture<ServingSession> open(
@@ -87,16 +87,16 @@ public final class ServingSession {
     return serving.opened;
   }
 
-  /** Does something on the loop of the session, if there still is one. */
+  /** Runs work on the session's loop, unless the router has stopped. */
   void execute(Runnable work) {
-    // A stopped router has ended the session, and whoever waits for it is told so.
+    // A stopped router has already ended the session and notified its waiters.
     local.execute(work);
   }
 
   /**
    * Registers a procedure.
    *
-   * @param refused is told why not, on the loop
+   * @param refused receives the reason for a refusal, on the loop
    */
   public void register(
       Uri uri, RegisterOptions options, Procedure procedure, Consumer<String> refused) {
@@ -108,7 +108,7 @@ public final class ServingSession {
         });
   }
 
-  /** Ends a registration; calls that have come are still answered. */
+  /** Unregisters a procedure. Calls already received are still answered. */
   public void unregister(Uri uri) {
     execute(
         () -> {
@@ -120,7 +120,7 @@ public final class ServingSession {
         });
   }
 
-  /** Returns whether it serves procedures, as far as is known. */
+  /** Returns false once the session is known to have ended. */
   public boolean isOpen() {
     return !hasEnded;
   }

@@ -2,7 +2,7 @@ package io.starling.kit.session;
 
 import io.starling.kit.endpoint.ApiError;
 
-/** A session has ended before it answered; the router may have carried the request out. */
+/** The session ended before the reply. The router may have executed the request. */
 public final class SessionEnded extends ApiError {
 
   private static final long serialVersionUID = 1;

@@ -2,26 +2,26 @@ package io.starling.kit.session;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Who keeps a session for the requests that need it. */
+/** The pool's services for one session. */
 interface SessionOwner {
 
-  /** The session is of no use any more. */
+  /** Removes the session from the pool. */
   void forget();
 
-  /** Opens the session that follows one that is of no use any more. */
+  /** Returns the session that replaces this one. */
   CompletableFuture<ActingSession> successor();
 
   /**
-   * Derives a key from a password, which takes long, in the order in which logins have their turn.
+   * Queues a slow key derivation, which is scheduled fairly among logins.
    *
-   * @param refuse is run instead when too many wait
+   * @param refuse runs instead if the queue is full
    */
   void derive(Runnable work, Runnable refuse);
 
   /**
-   * Runs something that takes long, on threads where realms take turns.
+   * Queues slow work, which is scheduled fairly among realms.
    *
-   * @param refuse is run instead when too many wait
+   * @param refuse runs instead if the queue is full
    */
   void work(Runnable work, Runnable refuse);
 }

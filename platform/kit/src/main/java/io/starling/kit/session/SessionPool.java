@@ -33,22 +33,22 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of those who have made requests lately: one for the same credentials from the same
- * address, so that a password is not judged for each request. Credentials are not kept, only hashes
- * of them under a key of this process.
+ * The sessions of recent requests. Requests with the same credentials and address share a session,
+ * so that a password is not verified for each request. The pool's keys contain only an HMAC of the
+ * credentials, under a key of this process.
  *
  * <p>Threads: safe for all.
  */
 public final class SessionPool {
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(20);
 
-  /** How many logins wait for a key from their password, as many as for a check of one. */
+  /** The queue limit for key derivations, equal to the limit for password checks. */
   private static final int DERIVING_MAX = 200;
 
-  /** What a request is told that takes long, when many do. */
+  /** The error message for a slow request when the workers are busy. */
   public static final String TOO_MANY = "too many slow requests are in progress";
 
-  /** What a login was decided on. The page is part of it only for a login cookie. */
+  /** The inputs of a login decision. The page is included only for a login cookie. */
   private record Key(
       String credential,
       String listener,
@@ -57,13 +57,13 @@ public final class SessionPool {
       @Nullable String page,
       boolean isOwnPage) {
 
-    /** Returns with whom a login shares its turn. */
+    /** Returns the key by which logins are queued fairly. */
     Object party() {
       return address == null ? this : address;
     }
   }
 
-  /** A session from the first request that needs it until it is of no use. */
+  /** One session's entry in the pool. */
   private final class Place implements SessionOwner {
 
     private final Key key;
@@ -105,13 +105,13 @@ public final class SessionPool {
   private final Map<Key, CompletableFuture<ActingSession>> sessions = new ConcurrentHashMap<>();
   private final FairPool deriving = new FairPool("admin-password", 1, DERIVING_MAX);
 
-  /** Credentials that were right once. */
+  /** Credentials that have logged in before. */
   private final Cache<Key, Boolean> proven;
 
   /**
-   * Makes a pool without sessions.
+   * Creates an empty pool.
    *
-   * @param sessionsMax how many there are at once
+   * @param sessionsMax the maximum number of sessions
    */
   public SessionPool(Connector connector, Times times, int sessionsMax) {
     this.connector = connector;
@@ -121,9 +121,9 @@ public final class SessionPool {
   }
 
   /**
-   * Returns the session of a credential, opened if need be.
+   * Returns the session for a credential, and opens it if necessary.
    *
-   * @return fails when the router refuses it, or does not judge it in time; see {@link ApiError#of}
+   * @return fails if the login is refused or times out; see {@link ApiError#of}
    */
   public CompletableFuture<ActingSession> session(Credential credential, Origin origin) {
     Key key = key(credential, origin);
@@ -139,9 +139,7 @@ public final class SessionPool {
     return present.thenCompose(ActingSession::current);
   }
 
-  /**
-   * Returns credentials in the order in which they are to be tried: first who was let in before.
-   */
+  /** Sorts credentials so that those that have logged in before are tried first. */
   public List<Credential> inOrder(List<Credential> credentials, Origin origin) {
     return credentials.stream()
         .sorted(Comparator.comparing(it -> !isProven(key(it, origin))))
@@ -204,7 +202,7 @@ public final class SessionPool {
     }
   }
 
-  /** Logins that are still judged, and may be wrong, take no place from others. */
+  /** Pending logins may fail, so they do not count against the limit. */
   private boolean isFull() {
     return sessions.size() > sessionsMax
         && sessions.values().stream().filter(CompletableFuture::isDone).count() >= sessionsMax;
@@ -228,7 +226,7 @@ public final class SessionPool {
         .formatHex(mac.doFinal(credential.secret().getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Makes tokens be verified again when their realm changes, because an issuer may be gone. */
+  /** Verifies tokens again when their realm changes, because an issuer may have been removed. */
   public void follow(SecurityDirectory directory) {
     directory.onChange(
         change -> {
@@ -240,7 +238,7 @@ public final class SessionPool {
         });
   }
 
-  /** Forgets the sessions of a name, whose credentials may be others now. */
+  /** Retires a user's sessions, because the credentials may have changed. */
   public void forget(String authid) {
     forgetIf(session -> session.authid().equals(authid));
   }

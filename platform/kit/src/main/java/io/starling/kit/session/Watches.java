@@ -16,10 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is done at events of topics. Of one topic there is one subscription, however many want to
- * know.
+ * The actions that run on a session's events. All watchers of a topic share one subscription.
  *
- * <p>Threads: belongs to the loop of the session.
+ * <p>Threads: confined to the session's loop.
  */
 final class Watches {
 
@@ -33,11 +32,7 @@ final class Watches {
   private final Map<Uri, Watch> byTopic = new HashMap<>();
   private final Map<Long, Watch> bySubscription = new HashMap<>();
 
-  /**
-   * Makes them.
-   *
-   * @param answered is run when the router has answered a request of theirs
-   */
+  /** Runs {@code answered} after each reply to a SUBSCRIBE or UNSUBSCRIBE. */
   Watches(Runnable answered) {
     this.answered = answered;
   }
@@ -47,9 +42,9 @@ final class Watches {
   }
 
   /**
-   * Runs something at each event.
+   * Runs an action for each event of a topic.
    *
-   * @param begun is run when no event is missed any more, or when none will come
+   * @param begun runs when the subscription is active, or has failed
    */
   void add(ClientSession session, Uri topic, Runnable action, Runnable begun) {
     Watch watch = byTopic.get(topic);
@@ -83,7 +78,6 @@ final class Watches {
     }
   }
 
-  /** Called when the router has ended a subscription. */
   void revoked(long subscription) {
     Watch watch = bySubscription.remove(subscription);
     if (watch != null) {

@@ -1,10 +1,10 @@
 /**
- * Sessions that act for requests: whoever makes a request is a client of the router like any other,
- * so rights, limits and lock-out exist once.
+ * WAMP sessions that act for requests. Each requester is an ordinary client of the router, so
+ * permissions, limits and lockout are implemented once.
  *
- * <p>Start here: {@link io.starling.kit.session.Door}, by which requests come in; {@link
- * io.starling.kit.session.SessionPool}, which has a session for the same credentials from the same
- * address; {@link io.starling.kit.session.ActingSession}.
+ * <p>Start here: {@link io.starling.kit.session.Door}, the entry point of requests; {@link
+ * io.starling.kit.session.SessionPool}, which keeps one session per credential and address; {@link
+ * io.starling.kit.session.ActingSession}.
  *
  * <p>Threads: everything is safe for all; a session lives on an event loop.
  */
