@@ -10,32 +10,32 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a load: opens it, warms up, measures, waits for what is under way, and closes it.
+ * Runs a load: opens it, warms up, measures, waits for operations in flight, and closes it.
  *
- * <p>{@link #stop} may be called from any thread, {@link #run} from one, once.
+ * <p>Any thread may call {@link #stop}. {@link #run} may be called only once.
  */
 public final class Bench {
   private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration DRAIN_STEP = Duration.ofMillis(5);
 
   /**
-   * How long things take.
+   * The durations of a run.
    *
-   * @param warmup how long the load runs before anything is measured
-   * @param duration how long it is measured; it ends earlier when the load is over
-   * @param lostAfter after how long something that did not come is lost
+   * @param warmup how long the load runs before measuring starts
+   * @param duration how long to measure, unless the load finishes earlier
+   * @param lostAfter the time after which a missing result or event counts as lost
    */
   public record Timing(Duration warmup, Duration duration, Duration lostAfter) {}
 
   /**
-   * How it goes, once a second.
+   * A progress report, sent once per second.
    *
-   * @param phase what is going on, or empty while it is measured
-   * @param second since the phase began
-   * @param perSecond routed messages a second; of a load that has none, operations
-   * @param latencies those of this second
-   * @param lost those lost so far
-   * @param failed those failed so far
+   * @param phase the phase's name; empty while measuring
+   * @param second the seconds since the phase began
+   * @param perSecond routed messages per second, or operations if the load routes no messages
+   * @param latencies the latencies of this second
+   * @param lost the losses so far
+   * @param failed the failures so far
    */
   public record Progress(
       String phase, long second, double perSecond, Histogram latencies, long lost, long failed) {}
@@ -52,8 +52,8 @@ public final class Bench {
   /**
    * Prepares a run.
    *
-   * @param router the process whose processor time is told, or null
-   * @param progress hears how it goes
+   * @param router the process whose CPU time is reported, or null
+   * @param progress receives the progress reports
    */
   public Bench(Load load, Timing timing, @Nullable ProcessCpu router, Consumer<Progress> progress) {
     this.load = load;
@@ -62,7 +62,7 @@ public final class Bench {
     this.progress = progress;
   }
 
-  /** Ends the run early; what was measured up to now is the result. */
+  /** Ends the run early. The result covers the measurements so far. */
   public void stop() {
     stopped.complete(null);
   }
@@ -70,7 +70,7 @@ public final class Bench {
   /**
    * Runs the load.
    *
-   * @throws RuntimeException those of the client when the load cannot be opened
+   * @throws RuntimeException the client's exception, if the load cannot be opened
    */
   public BenchResult run() {
     try (load) {
@@ -99,7 +99,7 @@ public final class Bench {
     }
   }
 
-  /** The state of the clocks. */
+  /** A snapshot of the elapsed time and the CPU times. */
   private record Reading(long nanos, @Nullable Duration own, @Nullable Duration router) {}
 
   private Reading read() {
@@ -114,7 +114,7 @@ public final class Bench {
     Histogram _ = load.tally().sendDelays().take();
   }
 
-  /** Goes on for so long, or until the load is over or the run was stopped. */
+  /** Runs a phase until its time is up, the load finishes, or the run is stopped. */
   private void phase(String name, Duration length, @Nullable Histogram sum) {
     if (!length.isPositive()) {
       return;
@@ -176,7 +176,7 @@ public final class Bench {
             load.tally().failedCount()));
   }
 
-  /** Waits for what is under way; what has not come when the time is over is lost. */
+  /** Waits for operations in flight, and counts those that time out as lost. */
   private void drain() {
     long patience = System.nanoTime() + timing.lostAfter().toNanos();
     while (load.underWay() > 0 && System.nanoTime() - patience < 0) {

@@ -30,7 +30,7 @@ public final class BenchCommand {
 
   BenchCommand() {}
 
-  /** Checks a rate; 0 when there is none. */
+  /** Validates {@code --rate}. Returns 0 if it was not given. */
   private static double rate(BenchOptions options, @Nullable Double rate) {
     if (rate == null) {
       return 0;
@@ -41,7 +41,7 @@ public final class BenchCommand {
     return rate;
   }
 
-  /** Who calls, and who answers. */
+  /** The caller and callee options. */
   static final class Calling {
     @Mixin private BenchTimes times = new BenchTimes();
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What all benchmarks have in common: the router, how it is measured, and how it is told. */
+/** The options of all benchmarks: router, measurement and output. */
 final class BenchOptions {
   private static final int LOOPS_MAX = 64;
   private static final int SECONDS_TO_PRINT = 10;
@@ -64,21 +64,21 @@ final class BenchOptions {
 
   BenchOptions() {}
 
-  /** Returns the serializers of the first kind of sessions; none when the router chooses. */
+  /** Returns the senders' serializers; empty if the router chooses. */
   List<SerializerFormat> serializers() {
     SerializerFormat format = client.serializer();
     return format == null ? List.of() : List.of(format);
   }
 
-  /** Returns the serializers of the second kind of sessions; by default those of the first. */
+  /** Returns the receivers' serializers, which default to the senders'. */
   List<SerializerFormat> serializersOr(List<SerializerFormat> others) {
     return others.isEmpty() ? serializers() : others;
   }
 
   /**
-   * Checks a number.
+   * Validates a number.
    *
-   * @throws ParameterException when it is out of range
+   * @throws ParameterException if it is out of range
    */
   long check(String option, long value, long min, long max) {
     if (value < min || value > max) {
@@ -87,15 +87,15 @@ final class BenchOptions {
     return value;
   }
 
-  /** Returns the failure for a wrong value. */
+  /** Returns a usage error. */
   ParameterException wrong(String text) {
     return new ParameterException(spec.commandLine(), text);
   }
 
   /**
-   * Runs a load until it is over or the process is told to stop, and prints what came of it.
+   * Runs a load until it finishes or the process is interrupted, and prints the result.
    *
-   * @param payloadBytes the longest payload
+   * @param payloadBytes the maximum payload size
    * @return the exit code
    */
   int run(
@@ -142,7 +142,7 @@ final class BenchOptions {
                         + "/stat cannot be read"));
   }
 
-  /** At Ctrl-C or SIGTERM: lets the result be printed and the sessions be closed. */
+  /** On Ctrl-C or SIGTERM, waits until the result is printed and the sessions are closed. */
   private static void stop(Bench bench, CountDownLatch printed) {
     bench.stop();
     try {

@@ -11,22 +11,22 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a benchmark, as JSON for programs and as a table for people.
+ * A benchmark's result, as JSON or as a table.
  *
  * @param scenario {@code rpc}, {@code pubsub}, {@code latency} or {@code connect}
- * @param operations what is counted, in the plural
- * @param messagesPerOperation how many messages the router passes on for one; 0 for none
- * @param settings what was asked for
- * @param seconds how long was measured
- * @param isInterrupted whether it was stopped early
- * @param latencies of the operations that succeeded, in nanoseconds
- * @param sendDelays how much later than due the generator sent, in nanoseconds; empty without rate
- * @param lost what never came, from the beginning
- * @param losses the first of them, for people
- * @param unexpected what came twice or too late, from the beginning
- * @param failures what failed, from the beginning
- * @param generatorCpu the processor time of this process, or null when it is not known
- * @param routerCpu the processor time of the router, or null when it is not known
+ * @param operations the name of the counted operations, in the plural
+ * @param messagesPerOperation the messages that the router forwards per operation; can be 0
+ * @param settings the requested settings
+ * @param seconds the measured time
+ * @param isInterrupted whether the run was stopped early
+ * @param latencies of the successful operations, in nanoseconds
+ * @param sendDelays how late the generator sent, in nanoseconds; empty without a rate
+ * @param lost the results and events that never arrived, including the warm-up
+ * @param losses descriptions of the first losses
+ * @param unexpected the duplicate or late arrivals, including the warm-up
+ * @param failures the errors, including the warm-up
+ * @param generatorCpu the CPU time of this process; null if unknown
+ * @param routerCpu the CPU time of the router; null if unknown
  */
 public record BenchResult(
     String scenario,
@@ -53,13 +53,13 @@ public record BenchResult(
     PERCENTILES.put("p99_9", 99.9);
   }
 
-  /** From here on a loop has no time left to be on time. */
+  /** The CPU share per loop at which the generator may be the bottleneck. */
   private static final double BUSY = 0.9;
 
   private static final double NANOS_PER_MICRO = 1e3;
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** Returns how many operations succeeded while it was measured. */
+  /** Returns the number of successful operations during the measurement. */
   public long count() {
     return latencies.getTotalCount();
   }
@@ -70,8 +70,7 @@ public record BenchResult(
   }
 
   /**
-   * Returns the result with the names that {@code docs/load-generator.md} explains; nulls for what
-   * is not known.
+   * Returns the result with the keys of {@code docs/load-generator.md}. Unknown values are null.
    */
   public Map<String, @Nullable Object> json() {
     Map<String, @Nullable Object> all = new LinkedHashMap<>();
@@ -137,10 +136,10 @@ public record BenchResult(
   }
 
   /**
-   * Returns the result as lines for people.
+   * Formats the result for display.
    *
-   * @param target the router, for people
-   * @param loops the number of event loops of the generator
+   * @param target the router's address and realm
+   * @param loops the number of the generator's event loops
    */
   public List<String> table(String target, int loops) {
     List<String> lines = new ArrayList<>();

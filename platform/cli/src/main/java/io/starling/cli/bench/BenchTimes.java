@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What benchmarks that send messages have in common: how long, how much, and under which names. */
+/** The options of benchmarks that send messages: duration, count, payload size and URI prefix. */
 final class BenchTimes {
   private static final Duration WARMUP = Duration.ofSeconds(2);
   private static final Duration DURATION = Duration.ofSeconds(10);
@@ -63,22 +63,20 @@ final class BenchTimes {
 
   BenchTimes() {}
 
-  /** Returns what all benchmarks have in common. */
   BenchOptions options() {
     return options;
   }
 
-  /** Returns the length of the text in each message. */
+  /** Returns the length of the string in each message. */
   int payload() {
     return (int) options.check("--payload", payload, 0, PAYLOAD_MAX);
   }
 
-  /** Returns how many operations; 0 for any number. */
+  /** Returns the number of operations; 0 for no limit. */
   long count() {
     return count == null ? 0 : options.check("--count", count, 1, Long.MAX_VALUE);
   }
 
-  /** Returns how long. */
   Bench.Timing timing() {
     if (count != null && (duration != null || warmup != null)) {
       throw options.wrong("--count cannot be combined with --duration or --warmup");
@@ -100,7 +98,7 @@ final class BenchTimes {
     return new Bench.Timing(before, length, lostAfter);
   }
 
-  /** Returns what the names begin with. */
+  /** Returns the URI prefix, which is random by default. */
   String prefix() {
     if (prefix != null) {
       return prefix;

@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many operations a load may do: a number of them, or any. Safe for all threads.
+ * An optional limit on the number of a load's operations. Safe for all threads.
  *
- * <p>Each operation taken is either given back, or has ended later, whatever came of it.
+ * <p>Each operation that is taken must be given back or reported as ended, whatever its outcome.
  */
 final class Budget {
   private final boolean isLimited;
@@ -15,7 +15,7 @@ final class Budget {
   private final AtomicLong running;
   private final CompletableFuture<@Nullable Void> spent = new CompletableFuture<>();
 
-  /** Makes a budget of so many operations; 0 for any number. */
+  /** A count of 0 means no limit. */
   Budget(long count) {
     this.isLimited = count > 0;
     this.left = new AtomicLong(count);
@@ -27,21 +27,21 @@ final class Budget {
     return !isLimited || left.getAndUpdate(count -> count == 0 ? 0 : count - 1) > 0;
   }
 
-  /** The operation taken was not begun. */
+  /** Gives back an operation that was taken but not started. */
   void giveBack() {
     if (isLimited) {
       left.incrementAndGet();
     }
   }
 
-  /** Operations taken have ended. */
+  /** Counts finished operations. */
   void ended(int count) {
     if (isLimited && running.addAndGet(-count) == 0) {
       spent.complete(null);
     }
   }
 
-  /** Completes when all operations have ended; never when there may be any number. */
+  /** Completes when all operations have ended; never without a limit. */
   CompletableFuture<@Nullable Void> spent() {
     return spent;
   }

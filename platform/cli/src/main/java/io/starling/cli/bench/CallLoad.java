@@ -18,32 +18,32 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls: each caller keeps a number of them under way, or all of them together make calls at a
- * steady rate.
+ * A load of calls. Either each caller keeps a fixed number in flight, or all callers together call
+ * at a fixed rate.
  *
- * <p>Callee i registers the procedures i, i + callees and so on; when there are fewer procedures
- * than callees, callees share them, in turn. Callers take procedures in the same manner. Callees
- * answer with a payload of the same length.
+ * <p>Callee i registers the procedures i, i + callees and so on. If there are fewer procedures than
+ * callees, callees share them round-robin. Callers are assigned procedures in the same way. A
+ * result is as long as the call's payload.
  */
 public final class CallLoad extends WindowedLoad {
 
-  /** With a rate, how many calls of one caller may be under way. */
+  /** The maximum number of calls in flight per caller, at a fixed rate. */
   private static final int PACED_WINDOW = 1 << 16;
 
   /**
-   * What is asked for.
+   * The parameters of the load.
    *
    * @param scenario its name
-   * @param prefix what the names of procedures begin with
-   * @param callers how many sessions call, 1 or more
-   * @param callees how many sessions answer, 1 or more
-   * @param procedures how many procedures, 1 or more
-   * @param window how many calls each caller has under way, when there is no rate
-   * @param perSecond the rate of all callers together; 0 for none
-   * @param payloadBytes the length of the one argument, and of the result
-   * @param callerFormats the serializers of callers, in turn; when empty the router chooses
-   * @param calleeFormats the serializers of callees, in turn; when empty the router chooses
-   * @param count how many calls; 0 for any number
+   * @param prefix the URI prefix of the procedures
+   * @param callers the number of caller sessions, at least 1
+   * @param callees the number of callee sessions, at least 1
+   * @param procedures the number of procedures, at least 1
+   * @param window the calls in flight per caller, if there is no rate
+   * @param perSecond the total rate of all callers; 0 for none
+   * @param payloadBytes the length of the only argument, and of the result
+   * @param callerFormats the callers' serializers, used in turn; empty if the router chooses
+   * @param calleeFormats the callees' serializers, used in turn; empty if the router chooses
+   * @param count the number of calls; 0 for no limit
    */
   public record Settings(
       String scenario,
@@ -62,7 +62,7 @@ public final class CallLoad extends WindowedLoad {
   private final List<Caller> callers = new ArrayList<>();
   private List<WampClient> callees = List.of();
 
-  /** Makes a load that closes the sessions. */
+  /** Takes ownership of {@code sessions}. */
   public CallLoad(Settings settings, Sessions sessions) {
     super(sessions, settings.payloadBytes(), settings.count());
     this.settings = settings;
@@ -174,7 +174,6 @@ public final class CallLoad extends WindowedLoad {
         .sum();
   }
 
-  /** One session that calls. */
   private final class Caller extends Sender {
     private final List<CallRequest> requests;
 
@@ -234,7 +233,7 @@ public final class CallLoad extends WindowedLoad {
     }
   }
 
-  /** Calls at a steady rate, the callers in turn. Confined to one event loop. */
+  /** Calls at a fixed rate, rotating through the callers. Confined to one event loop. */
   private final class Paced {
     private final Pacer pacer = new Pacer(settings.perSecond(), System.nanoTime());
     private int next;

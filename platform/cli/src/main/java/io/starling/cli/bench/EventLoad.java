@@ -15,29 +15,29 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events: each publisher keeps a number of publications under way; one is under way until all
- * subscribers of its topic have the event. So no backlog can grow that would hide what a router
- * delivers.
+ * A load of events. Each publisher keeps a fixed number of publications in flight, until all
+ * subscribers of the topic have received them. This prevents a backlog, which would hide the
+ * router's real throughput.
  *
- * <p>Publisher i publishes to the topics i, i + publishers and so on in turn; when there are fewer
- * topics than publishers, publishers share them. The arguments of an event are the publisher, the
- * ticket of the publication, and a text of the length asked for.
+ * <p>Publisher i publishes to the topics i, i + publishers and so on in turn. If there are fewer
+ * topics than publishers, publishers share them. An event's arguments are the publisher's index,
+ * the publication's ticket, and a string of the requested length.
  */
 public final class EventLoad extends WindowedLoad {
 
   /**
-   * What is asked for.
+   * The parameters of the load.
    *
-   * @param prefix what the names of topics begin with
-   * @param publishers how many sessions publish, 1 or more
-   * @param topics how many topics, 1 or more
-   * @param subscribers how many sessions subscribe to each topic, 1 or more
-   * @param window how many publications each publisher has under way
+   * @param prefix the URI prefix of the topics
+   * @param publishers the number of publisher sessions, at least 1
+   * @param topics the number of topics, at least 1
+   * @param subscribers the number of subscriber sessions per topic, at least 1
+   * @param window the publications in flight per publisher
    * @param acknowledge whether publications are acknowledged
-   * @param payloadBytes the length of the text
-   * @param publisherFormats the serializers of publishers, in turn; when empty the router chooses
-   * @param subscriberFormats those of the subscribers of a topic, in turn, the same
-   * @param count how many publications; 0 for any number
+   * @param payloadBytes the length of the string
+   * @param publisherFormats the publishers' serializers, used in turn; empty if the router chooses
+   * @param subscriberFormats likewise for each topic's subscribers
+   * @param count the number of publications; 0 for no limit
    */
   public record Settings(
       String prefix,
@@ -56,7 +56,7 @@ public final class EventLoad extends WindowedLoad {
   private final List<Publisher> publishers = new ArrayList<>();
   private final List<WampClient> subscribers = new ArrayList<>();
 
-  /** Makes a load that closes the sessions. */
+  /** Takes ownership of {@code sessions}. */
   public EventLoad(Settings settings, Sessions sessions) {
     super(sessions, settings.payloadBytes(), settings.count());
     this.settings = settings;
@@ -162,7 +162,6 @@ public final class EventLoad extends WindowedLoad {
     return publishers.stream().mapToInt(publisher -> publisher.window.size()).sum();
   }
 
-  /** One session that publishes. */
   private final class Publisher extends Sender {
     private final List<String> topics;
 
@@ -171,7 +170,7 @@ public final class EventLoad extends WindowedLoad {
       this.topics = topics;
     }
 
-    /** For people. */
+    /** Describes a publication in a loss report. */
     String name(long number) {
       return "publication " + number + " of publisher " + index + " to " + topic(number);
     }
@@ -189,7 +188,7 @@ public final class EventLoad extends WindowedLoad {
           client.publish(request).whenComplete((_, failure) -> published(ticket, failure));
     }
 
-    /** Only a failure ends a publication here; else it waits for its events. */
+    /** Ends a failed publication. A successful one stays in flight until its events arrive. */
     private void published(long ticket, @Nullable Throwable failure) {
       if (failure == null) {
         return;

@@ -5,11 +5,11 @@ import io.starling.client.WampClient;
 import io.starling.wamp.message.SerializerFormat;
 import java.util.List;
 
-/** The serializers that were agreed on. */
+/** Lists the negotiated serializers. */
 final class Formats {
   private Formats() {}
 
-  /** Their names, each once, in the order of first use. */
+  /** Returns their distinct names, in the order of first use. */
   static List<String> of(List<WampClient> clients) {
     return clients.stream()
         .flatMap(client -> client.session().stream())

@@ -7,11 +7,11 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SingleWriterRecorder;
 
 /**
- * Latencies in nanoseconds, with an error below 0.1 %. Recorded by any thread, without contention;
- * taken by one.
+ * Latencies in nanoseconds, with an error below 0.1 %. Any thread can record without contention,
+ * and one thread reads.
  */
 final class Latencies {
-  /** What takes longer is counted as this. */
+  /** Longer latencies are clamped to this. */
   static final long NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
   private static final int DIGITS = 3;
@@ -34,12 +34,11 @@ final class Latencies {
     return new Histogram(1, NANOS_MAX, DIGITS);
   }
 
-  /** Counts a latency. */
   void record(long nanos) {
     mine.get().recordValue(Math.clamp(nanos, 1, NANOS_MAX));
   }
 
-  /** Returns what was recorded since the last time. */
+  /** Returns the latencies recorded since the previous call. */
   Histogram take() {
     Histogram sum = empty();
     all.forEach(recorder -> sum.add(recorder.getIntervalHistogram()));

@@ -5,54 +5,50 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Something that makes a router work: its sessions, what they send, and what they await. {@link
- * Bench} calls the methods in this order, from one thread: {@link #open}, {@link #begin}, {@link
- * #expire} now and then, {@link #end}, {@link #close}; the last also after a failure.
+ * A workload for a router: its sessions, and the messages that they send and expect. {@link Bench}
+ * calls these methods from one thread, in this order: {@link #open}, {@link #begin}, {@link
+ * #expire} periodically, {@link #end} and {@link #close}. It closes the load even after a failure.
  */
 public interface Load extends AutoCloseable {
 
-  /** Returns the name of the scenario. */
   String scenario();
 
   /** Returns what is counted, in the plural: {@code calls}, {@code events} or {@code sessions}. */
   String operations();
 
-  /**
-   * Returns how many messages the router passes on for one operation: 2 for a call, 1 for an event.
-   */
+  /** Returns the messages that the router forwards per operation: 2 for a call, 1 for an event. */
   int messagesPerOperation();
 
-  /** Returns what came of it. */
   Tally tally();
 
   /**
-   * Returns what was asked for, by documented names; after {@link #open} with what was agreed on.
+   * Returns the settings by their documented names; after {@link #open}, with negotiated values.
    */
   Map<String, Object> settings();
 
   /**
    * Opens the sessions, and registers or subscribes.
    *
-   * @throws RuntimeException those of the client
+   * @throws RuntimeException the client's exception
    */
   void open();
 
-  /** Begins to send. */
+  /** Starts sending. */
   void begin();
 
-  /** From now on it is measured; without a warm-up that is said before it begins. */
+  /** Marks the start of the measurement. Without a warm-up, this precedes {@code begin}. */
   default void warmedUp() {}
 
-  /** Completes when there is nothing more to do, or nobody left to do it. */
+  /** Completes when all operations are done, or no sender is left. */
   CompletableFuture<?> over();
 
-  /** Takes for lost what began before a time. */
+  /** Counts operations that started before this time as lost. */
   void expire(long beforeNanos);
 
-  /** Returns how much is awaited. */
+  /** Returns the number of operations in flight. */
   int underWay();
 
-  /** Sends nothing new. */
+  /** Stops sending. */
   void end();
 
   /** Returns how long the sessions stay open after the end. */

@@ -1,8 +1,8 @@
 package io.starling.cli.bench;
 
 /**
- * When operations are due at a steady rate. An operation that is done late keeps the time it was
- * due at, so that latencies counted from there include the waiting (no "coordinated omission").
+ * Schedules operations at a fixed rate. A late operation keeps its due time, so that its latency
+ * includes the wait. This avoids coordinated omission.
  *
  * <p>Belongs to one thread.
  */
@@ -14,7 +14,7 @@ final class Pacer {
   private long taken;
 
   /**
-   * Makes a pacer whose first operation is due at once.
+   * Creates a pacer whose first operation is due immediately.
    *
    * @param perSecond the rate, above 0
    */

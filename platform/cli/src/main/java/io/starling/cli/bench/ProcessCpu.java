@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The processor time that a process has used, all its threads and the kernel's work for them; on
- * Linux from {@code /proc/PID/stat}, in steps of 10 ms.
+ * The user and kernel CPU time of all threads of a process. On Linux it comes from {@code
+ * /proc/PID/stat}, in steps of 10 ms.
  */
 public final class ProcessCpu {
   private final ProcessHandle process;
@@ -15,15 +15,14 @@ public final class ProcessCpu {
   }
 
   /**
-   * Finds a process of this machine.
+   * Finds a local process.
    *
-   * @return empty when there is none with this id, or its processor time is hidden from us
+   * @return empty if no process has this id, or its CPU time cannot be read
    */
   public static Optional<ProcessCpu> of(long pid) {
     return ProcessHandle.of(pid).map(ProcessCpu::new).filter(cpu -> cpu.used().isPresent());
   }
 
-  /** That of this process. */
   static ProcessCpu own() {
     return new ProcessCpu(ProcessHandle.current());
   }

@@ -11,19 +11,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sessions: opens them, a bounded number at a time and at most at a rate, and holds them. The time
- * of a session is that from the first packet to WELCOME. Until it has warmed up, sessions are
- * closed again as soon as they have joined.
+ * A load that opens sessions, with bounded concurrency and an optional rate, and holds them open.
+ * Latency is measured from the first packet to WELCOME. During the warm-up, each session is closed
+ * as soon as it has joined.
  */
 public final class SessionLoad implements Load {
 
   /**
-   * What is asked for.
+   * The parameters of the load.
    *
-   * @param count how many sessions, 1 or more
-   * @param pending how many may be under way at a time, 1 or more
-   * @param perSecond how many may be begun in a second; 0 for any number
-   * @param hold how long they stay open
+   * @param count the number of sessions, at least 1
+   * @param pending the maximum number of concurrent attempts, at least 1
+   * @param perSecond the maximum attempts per second; 0 for no limit
+   * @param hold how long the sessions stay open
    */
   public record Settings(int count, int pending, double perSecond, Duration hold) {}
 
@@ -38,7 +38,7 @@ public final class SessionLoad implements Load {
   private boolean isWarm;
   private volatile boolean running;
 
-  /** Makes a load that closes the sessions. */
+  /** Takes ownership of {@code sessions}. */
   public SessionLoad(Settings settings, Sessions sessions) {
     this.settings = settings;
     this.sessions = sessions;
@@ -92,7 +92,7 @@ public final class SessionLoad implements Load {
     sessions.scheduler().execute(this::connect);
   }
 
-  /** Begins what may be begun now. */
+  /** Starts as many connections as the rate, the window and the budget allow. */
   private synchronized void connect() {
     while (running) {
       long now = System.nanoTime();
@@ -154,7 +154,7 @@ public final class SessionLoad implements Load {
 
   private void goOn() {
     if (running) {
-      // Not from here, where a failure at once would call us again.
+      // A direct call would recurse if the next attempt failed immediately.
       sessions.scheduler().execute(this::connect);
     }
   }
@@ -172,7 +172,7 @@ public final class SessionLoad implements Load {
     return budget.spent();
   }
 
-  /** Sessions have a time limit of their own. */
+  /** Connection attempts have their own timeout. */
   @Override
   public void expire(long beforeNanos) {}
 

@@ -19,10 +19,10 @@ import java.util.function.Supplier;
 
 /**
  * The sessions of a load. Their handlers run on their event loops and must not block. A session
- * that ends too early is lost. Safe for all threads.
+ * that ends early counts as a failure. Safe for all threads.
  */
 public final class Sessions implements AutoCloseable {
-  /** How many are being opened at a time. */
+  /** The maximum number of concurrent connection attempts. */
   private static final int PENDING_MAX = 64;
 
   private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
@@ -37,11 +37,11 @@ public final class Sessions implements AutoCloseable {
   private final Map<WampClient, Life> open = new ConcurrentHashMap<>();
 
   /**
-   * Makes no session yet.
+   * Starts the event loops, without opening a session.
    *
-   * @param configs where and as whom they connect
+   * @param configs supplies each session's address and login
    * @param threads the number of event loops
-   * @param payloadBytes the longest payload
+   * @param payloadBytes the maximum payload size
    */
   public Sessions(Supplier<ClientConfig.Builder> configs, int threads, int payloadBytes) {
     this.configs = configs;
@@ -56,7 +56,6 @@ public final class Sessions implements AutoCloseable {
             Window.SIZE_MAX);
   }
 
-  /** Returns what comes of them. */
   Tally tally() {
     return tally;
   }
@@ -69,8 +68,8 @@ public final class Sessions implements AutoCloseable {
   /**
    * Opens sessions, and waits until all have joined.
    *
-   * @param formats the serializers, which the sessions take in turn; when empty the router chooses
-   * @throws RuntimeException those of the client
+   * @param formats the serializers, used in turn; empty if the router chooses
+   * @throws RuntimeException the client's exception
    */
   List<WampClient> open(int count, List<SerializerFormat> formats) {
     List<WampClient> clients = new ArrayList<>();
@@ -85,7 +84,7 @@ public final class Sessions implements AutoCloseable {
     return clients;
   }
 
-  /** Waits for an answer, and throws what the client failed with. */
+  /** Waits for a result, and rethrows the client's exception unwrapped. */
   static <T> T await(CompletableFuture<T> answer) {
     try {
       return answer.join();
@@ -94,7 +93,6 @@ public final class Sessions implements AutoCloseable {
     }
   }
 
-  /** Opens one session. */
   CompletableFuture<WampClient> connect() {
     return connect(configs.get());
   }
@@ -115,7 +113,6 @@ public final class Sessions implements AutoCloseable {
             });
   }
 
-  /** Closes one session. */
   void close(WampClient client) {
     Life life = open.remove(client);
     if (life != null) {
@@ -124,7 +121,7 @@ public final class Sessions implements AutoCloseable {
     CompletableFuture<?> _ = client.leave();
   }
 
-  /** Leaves the realm with all sessions, and waits for that, but not for ever. */
+  /** Closes all sessions, and waits a limited time for them to leave. */
   @Override
   public void close() {
     open.values().forEach(life -> life.isWanted = false);
@@ -136,7 +133,7 @@ public final class Sessions implements AutoCloseable {
     loops.close();
   }
 
-  /** Notices when a session ends that was not closed here. */
+  /** Counts an unexpected end of its session as a failure. */
   private final class Life implements SessionListener {
     private volatile boolean isWanted;
 

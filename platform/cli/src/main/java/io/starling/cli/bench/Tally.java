@@ -10,9 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What came of a load: the latencies of what succeeded, and everything that did not. Latencies are
- * taken interval by interval; failures and losses are counted from the beginning, because one
- * during the warm-up is a failure too.
+ * A load's results: latencies, failures and losses. Latencies are read per interval. Failures and
+ * losses are counted from the start, because they also matter during the warm-up.
  *
  * <p>Safe for all threads.
  */
@@ -20,13 +19,13 @@ final class Tally {
   /** A session was not opened, or ended too early. */
   static final String CONNECTION_FAILED = "wamp.error.network_failure";
 
-  /** What came back is not what was sent. */
+  /** The received payload differs from the sent one. */
   static final String WRONG_PAYLOAD = "starling.error.wrong_payload";
 
-  /** A call was due when too many were under way. */
+  /** A call was due while too many were in flight. */
   static final String NOT_SENT = "starling.error.not_sent";
 
-  /** Bounds what a broken router can make grow. */
+  /** Bounds the memory that a broken router's errors can use. */
   private static final int URIS_MAX = 100;
 
   private static final String OTHERS = "starling.error.others";
@@ -53,24 +52,23 @@ final class Tally {
    * Failures with the same error.
    *
    * @param uri the error
-   * @param count how many
-   * @param first what the first one said, for people
+   * @param count their number
+   * @param first the message of the first failure
    */
   record Failure(String uri, long count, String first) {}
 
   Tally() {}
 
-  /** Returns what was done, and how long it took. */
+  /** Returns the latencies of successful operations. */
   Latencies latencies() {
     return latencies;
   }
 
-  /** Returns how much later than due the generator itself sent. */
+  /** Returns how late the generator itself sent. */
   Latencies sendDelays() {
     return sendDelays;
   }
 
-  /** Counts a failure. */
   void failed(Throwable failure) {
     if (failure instanceof WampException error) {
       failed(error.uri(), error.args().isEmpty() ? "" : String.valueOf(error.args().getFirst()));
@@ -79,17 +77,16 @@ final class Tally {
     }
   }
 
-  /** Counts a failure. */
   void failed(String uri, String text) {
     String key = failures.containsKey(uri) || failures.size() < URIS_MAX ? uri : OTHERS;
     failures.computeIfAbsent(key, _ -> new Failures(text)).count.increment();
   }
 
   /**
-   * Counts what never came.
+   * Counts losses.
    *
-   * @param count how many calls, events or sessions
-   * @param what them, for people; only the first ones are kept
+   * @param count the number of calls, events or sessions
+   * @param what a description; only the first few are kept
    */
   void lost(int count, String what) {
     lost.add(count);
@@ -100,7 +97,7 @@ final class Tally {
     }
   }
 
-  /** Counts what came twice, or after it was given up. */
+  /** Counts a duplicate or late arrival. */
   void unexpected() {
     unexpected.increment();
   }
@@ -115,12 +112,11 @@ final class Tally {
     return unexpected.sum();
   }
 
-  /** Returns how many operations failed. */
   long failedCount() {
     return failures.values().stream().mapToLong(same -> same.count.sum()).sum();
   }
 
-  /** Returns the first losses, for people. */
+  /** Returns descriptions of the first losses. */
   List<String> losses() {
     synchronized (losses) {
       return List.copyOf(losses);

@@ -6,24 +6,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one caller or publisher has under way: a bounded number of operations, each awaited by the
- * same number of receivers. An operation leaves the window when all of them have it, when it was
- * given up, or when it took too long.
+ * The bounded set of operations that one caller or publisher has in flight. Each has the same
+ * number of receivers. An operation leaves the window when all of them have received it, when it is
+ * abandoned, or when it expires.
  *
- * <p>An operation is named by its ticket, a positive number below 2^53 that goes over the wire with
- * it: the number of the operation and the place in the window. A place is used again, its ticket
- * never is, so what comes late or twice is told apart.
+ * <p>A ticket identifies an operation, and is sent with it. It is a positive number below 2^53 that
+ * combines the operation's number and its slot. Slots are reused but tickets are not, so late and
+ * duplicate arrivals are detected.
  *
- * <p>Times are those of the caller's clock in nanoseconds. Safe for all threads.
+ * <p>The caller supplies all times, in nanoseconds. Safe for all threads.
  */
 final class Window {
   /** The largest window. */
   static final int SIZE_MAX = 1 << 20;
 
-  /** Instead of a ticket: the window is full. */
+  /** Returned instead of a ticket if the window is full. */
   static final long FULL = -1;
 
-  /** Instead of an arrival: nobody waits for this, it came twice or too late. */
+  /** Returned instead of an arrival that is a duplicate or too late. */
   static final long UNEXPECTED = -1;
 
   private static final int PLACE_BITS = 20;
@@ -35,7 +35,7 @@ final class Window {
   private int freeCount;
   private long lastNumber;
 
-  /** One place of the window. */
+  /** One slot of the window. */
   private static final class Operation {
     private final BitSet awaited = new BitSet();
     private long ticket;
@@ -43,18 +43,18 @@ final class Window {
   }
 
   /**
-   * An operation that took too long.
+   * An expired operation.
    *
-   * @param number the number of the operation, from 1
-   * @param receivers who did not receive it, from 0
+   * @param number the operation's number, from 1
+   * @param receivers the receivers that missed it, numbered from 0
    */
   record Loss(long number, List<Integer> receivers) {}
 
   /**
-   * Makes an empty window.
+   * Creates an empty window.
    *
-   * @param size how many operations may be under way, 1 to {@link #SIZE_MAX}
-   * @param receivers how many receive each of them, 1 or more
+   * @param size the maximum number of operations in flight, 1 to {@link #SIZE_MAX}
+   * @param receivers the receivers per operation, at least 1
    */
   Window(int size, int receivers) {
     if (size < 1 || size > SIZE_MAX || receivers < 1) {
@@ -74,9 +74,9 @@ final class Window {
   }
 
   /**
-   * Begins an operation.
+   * Starts an operation.
    *
-   * @param sinceNanos when its latency begins; not after now
+   * @param sinceNanos the start of its latency; not in the future
    * @return its ticket, or {@link #FULL}
    */
   synchronized long begin(long sinceNanos) {
@@ -97,7 +97,7 @@ final class Window {
   }
 
   /**
-   * A receiver has an operation.
+   * Records that a receiver has received an operation.
    *
    * @return an arrival for {@link #latencyNanos} and {@link #isLast}, or {@link #UNEXPECTED}
    */
@@ -119,12 +119,12 @@ final class Window {
     return arrival >>> 1;
   }
 
-  /** Returns whether the operation left the window with an arrival. */
+  /** Returns whether this arrival completed its operation. */
   static boolean isLast(long arrival) {
     return (arrival & 1) != 0;
   }
 
-  /** Nobody will receive this operation; false when it was over already. */
+  /** Abandons an operation. Returns false if it had already ended. */
   synchronized boolean giveUp(long ticket) {
     Operation operation = find(ticket);
     if (operation == null) {
@@ -134,7 +134,7 @@ final class Window {
     return true;
   }
 
-  /** Gives up what began before a time, and tells what that was. */
+  /** Removes and returns the operations that started before this time. */
   synchronized List<Loss> expire(long beforeNanos) {
     List<Loss> losses = new ArrayList<>();
     for (Operation operation : places) {
@@ -146,7 +146,7 @@ final class Window {
     return losses;
   }
 
-  /** Returns how many operations are under way. */
+  /** Returns the number of operations in flight. */
   synchronized int size() {
     return places.length - freeCount;
   }

@@ -25,7 +25,7 @@ abstract class WindowedLoad implements Load {
     CompletableFuture<?> _ = budget.spent().thenRun(() -> over.complete(null));
   }
 
-  /** Returns which of so many things belong to one of so many users of them: at least one. */
+  /** Distributes things round-robin, and returns one user's indexes. Each gets at least one. */
   static IntStream share(int user, int users, int things) {
     return things < users
         ? IntStream.of(user % things)
