@@ -161,7 +161,7 @@ public class ApplyCommand implements Callable<Integer> {
     return prototypes;
   }
 
-  /** The node checks a single realm by itself. Several need a dry run before the first changes. */
+  /** The node validates a single realm itself. Several need a dry run before any is changed. */
   private void check(RealmFile realms, RealmOrder order, AdminOptions.Session session)
       throws IOException {
     if (realms.realms().size() == 1) {
@@ -186,9 +186,9 @@ public class ApplyCommand implements Callable<Integer> {
     private long objects;
 
     /**
-     * Begins.
+     * Prepares one pass over the file.
      *
-     * @param rows gets what differs; null for a dry run, in which only refusals matter
+     * @param rows receives the differences; null for a dry run, in which only refusals matter
      */
     Sending(
         RealmFile realms,
@@ -259,7 +259,7 @@ public class ApplyCommand implements Callable<Integer> {
         kwargs.put("dry_run", true);
       }
       if (rows == null) {
-        kwargs.put("limit", 1); // All may be more than a message holds.
+        kwargs.put("limit", 1); // The full diff may not fit into a message.
       }
       if (uploaded > 0) {
         kwargs.put("uploaded", uploaded);

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Prints documents of realms as their parts come: one list of them, in YAML or JSON. */
+/** Streams realm documents as one YAML or JSON list, part by part. */
 final class DocumentPrinter {
 
-  /** Of YAML 1.2, to which other line ends are letters of a text. */
+  /** The start of a line. YAML 1.2 treats other Unicode line separators as ordinary characters. */
   private static final Pattern LINE =
       Pattern.compile("^(?=.)", Pattern.MULTILINE | Pattern.UNIX_LINES);
 
@@ -18,7 +18,7 @@ final class DocumentPrinter {
   private final boolean isJson;
   private boolean hasPrinted;
 
-  /** The key of the list that has begun; empty when none has in this document. */
+  /** The key of the current list; empty before the document's first list. */
   private String list = "";
 
   DocumentPrinter(Terminal terminal, boolean isJson) {
@@ -26,7 +26,7 @@ final class DocumentPrinter {
     this.isJson = isJson;
   }
 
-  /** Begins a document with what is no list. */
+  /** Starts a document with the realm's definition, without its lists. */
   void begin(Map<?, ?> definition) {
     if (isJson) {
       terminal.append((hasPrinted ? endOfDocument() + "," : "[") + open(Json.write(definition)));
@@ -37,7 +37,7 @@ final class DocumentPrinter {
     list = "";
   }
 
-  /** Adds to a list of the document; those of one list come one after the other. */
+  /** Appends items to a list. All calls for one key must be consecutive. */
   void add(String key, List<?> items) {
     if (items.isEmpty()) {
       return;
@@ -64,7 +64,7 @@ final class DocumentPrinter {
     return list.isEmpty() ? "}" : "]}";
   }
 
-  /** Returns a list or an object in JSON without its end. */
+  /** Removes the closing bracket of a JSON array or object. */
   private static String open(String json) {
     return json.substring(0, json.length() - 1);
   }

@@ -28,7 +28,7 @@ public final class HistoryCommand {
     "latest_at"
   };
 
-  /** A history. */
+  /** The arguments that identify a history. */
   static final class Said {
     @Parameters(index = "0", paramLabel = "REALM")
     private String realm = "";

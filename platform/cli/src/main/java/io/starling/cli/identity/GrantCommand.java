@@ -17,7 +17,7 @@ public final class GrantCommand {
   static final String[] COLUMNS = {"roles", "effect", "permissions", "resources"};
   private static final String REALM = "REALM";
 
-  /** A grant. */
+  /** The options that define a grant. */
   static final class Said {
     @Option(
         names = "--role",

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 public final class GroupCommand {
   private static final String REALM = "REALM";
 
-  /** What is said of a group. */
+  /** The options that define a group. */
   static final class Said {
     @Option(
         names = "--group",

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             + " file that only you can read, and prints the public key, which you add"
             + " to the user.")
 public final class KeygenCommand implements Callable<Integer> {
-  /** What Java encodes ends with the key itself (RFC 8410). */
+  /** The raw key is the last 32 bytes of Java's encoding (RFC 8410). */
   private static final int KEY_BYTES = 32;
 
   private final Terminal terminal;

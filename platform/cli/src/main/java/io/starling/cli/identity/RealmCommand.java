@@ -24,7 +24,7 @@ public final class RealmCommand {
     "uri", "security_status", "allow_connections", "authmethods", "prototype_uri", "description"
   };
 
-  /** What is said of a realm. */
+  /** The options that define a realm. */
   static final class Said {
     @Option(
         names = "--file",

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 public final class TicketCommand {
   private static final String REALM = "REALM";
 
-  /** What a ticket is for. */
+  /** The options of a new ticket. */
   static final class Said {
     @Option(
         names = "--expires",

@@ -28,7 +28,7 @@ public final class UserCommand {
   };
   private static final String REALM = "REALM";
 
-  /** What is said of a user. */
+  /** The options that define a user. */
   static final class Said {
     @Option(
         names = "--file",

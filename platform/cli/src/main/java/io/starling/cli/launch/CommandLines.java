@@ -95,7 +95,7 @@ public final class CommandLines {
         SerializerFormat.class, named(SerializerFormat.values(), SerializerFormat::wireName));
     line.registerConverter(MatchPolicy.class, named(MatchPolicy.choices(), MatchPolicy::wireName));
     line.registerConverter(TopMeasure.class, named(TopMeasure.values(), TopMeasure::toString));
-    line.setExpandAtFiles(false); // An argument is data: @word is no file to be read.
+    line.setExpandAtFiles(false); // An argument such as @word is data, not a file name.
     line.setCaseInsensitiveEnumValuesAllowed(true);
     CommandHelp.install(line);
     line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, _ -> commands.commands().overview());
@@ -106,7 +106,7 @@ public final class CommandLines {
     return line;
   }
 
-  /** Reads one of few values by its name, which the error tells as well. */
+  /** Parses a value by its name. The error lists the valid names. */
   private static <E> CommandLine.ITypeConverter<E> named(E[] values, Function<E, String> name) {
     return text ->
         Arrays.stream(values)

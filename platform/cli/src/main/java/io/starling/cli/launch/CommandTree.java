@@ -15,12 +15,12 @@ import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Makes the commands: all of them for completion, and otherwise the one that is called, because
- * making all takes longer than most commands do.
+ * Builds all commands for shell completion, and otherwise only the called one, because building all
+ * takes longer than most commands run.
  *
- * @param commands that can be called
- * @param terminal where the commands print
- * @param contexts where some of them find logins
+ * @param commands the available commands
+ * @param terminal their output
+ * @param contexts the saved logins
  */
 record CommandTree(CommandSet commands, Terminal terminal, Contexts contexts) implements IFactory {
   private static final Map<String, String> ALIASES =

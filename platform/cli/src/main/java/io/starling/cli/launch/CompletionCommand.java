@@ -28,7 +28,7 @@ final class CompletionCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     CommandLine commands = CommandLines.of(set, terminal);
-    // Picocli can make no function of its name.
+    // Picocli cannot derive a shell function's name from "-".
     Objects.requireNonNull(commands.getSubcommands().get("-"))
         .getCommandSpec()
         .usageMessage()

@@ -43,7 +43,7 @@ final class ScriptCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     InputStream input = System.in;
-    System.setIn(InputStream.nullInputStream()); // The script is no input of its commands.
+    System.setIn(InputStream.nullInputStream()); // Commands must not read the script.
     try {
       return KeptSessions.during(() -> run(lines(input)));
     } finally {
@@ -103,7 +103,7 @@ final class ScriptCommand implements Callable<Integer> {
       return ExitCode.DONE;
     }
     List<String> line = new ArrayList<>(words);
-    if (line.getFirst().equals("starling")) { // As in the shell script that it was.
+    if (line.getFirst().equals("starling")) { // Allows lines copied from a shell script.
       line.removeFirst();
     }
     boolean hasContext = !line.isEmpty() && line.getFirst().startsWith("--context");

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The words of a command as a shell takes them, with quotes, backslashes and remarks. What a shell
- * would replace or do is refused, because it would mean something else here.
+ * Splits a command into words like a shell, with quotes, backslashes and comments. Expansions and
+ * operators are refused, because they would mean something else here.
  */
 final class ShellWords {
   private static final String ACTIVE = "$`|&;<>()";
@@ -22,10 +22,11 @@ final class ShellWords {
   }
 
   /**
-   * Splits a text into words.
+   * Splits a string into words.
    *
-   * @return null when the text goes on in the next line: a quote is open, or a backslash is last
-   * @throws IllegalArgumentException when it has something for a shell only
+   * @return null if the command continues on the next line, after an open quote or a final
+   *     backslash
+   * @throws IllegalArgumentException if it contains a shell expansion or operator
    */
   static @Nullable List<String> of(String text) {
     ShellWords split = new ShellWords(text);

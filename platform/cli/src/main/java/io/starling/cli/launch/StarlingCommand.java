@@ -38,14 +38,14 @@ final class StarlingCommand implements Runnable {
       usageHelp = true,
       scope = ScopeType.INHERIT,
       description = "Shows help and exits.")
-  @SuppressWarnings("UnusedVariable") // Picocli does what it asks for.
+  @SuppressWarnings("UnusedVariable") // Picocli handles this option.
   private boolean help;
 
   @Option(
       names = {"-V", "--version"},
       versionHelp = true,
       description = "Shows the version and exits.")
-  @SuppressWarnings("UnusedVariable") // Picocli does what it asks for.
+  @SuppressWarnings("UnusedVariable") // Picocli handles this option.
   private boolean version;
 
   @Option(

@@ -26,11 +26,11 @@ final class ShellCommand {
   private ShellCommand() {}
 
   /**
-   * Runs a command with a call on its standard input, and waits for its end. A call that is
-   * cancelled ends the command.
+   * Runs a command with a call on its standard input, and waits for it to exit. Canceling the call
+   * terminates the command.
    *
-   * @return what it printed: nothing, a JSON value or a text, as the result
-   * @throws WampException when it failed
+   * @return its output as the result: nothing, a JSON value or a string
+   * @throws WampException if it fails
    */
   static Payload run(String command, Invocation invocation) throws InterruptedException {
     try {
@@ -42,7 +42,7 @@ final class ShellCommand {
     }
   }
 
-  /** With all that the shell has started, which would hold its output open. */
+  /** Terminates the shell and its descendants, which would hold its output open. */
   private static void end(Process process) {
     List<ProcessHandle> started = process.descendants().toList();
     process.toHandle().destroy(); // Process.destroy would close the streams under their readers.
@@ -79,7 +79,7 @@ final class ShellCommand {
     return Payload.of(value);
   }
 
-  /** A command need not read its input, so it is no failure when it does not. */
+  /** Writes the input. The command is free to ignore it. */
   private static void feed(Process process, String input) {
     try (OutputStream stdin = process.getOutputStream()) {
       stdin.write(input.getBytes(StandardCharsets.UTF_8));

@@ -3,7 +3,7 @@ package io.starling.cli.operations;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Times that have passed, for people. */
+/** Formats elapsed times. */
 final class Ages {
   private Ages() {}
 

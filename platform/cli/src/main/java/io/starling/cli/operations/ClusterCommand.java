@@ -134,7 +134,6 @@ public final class ClusterCommand {
     return ExitCode.DONE;
   }
 
-  /** Returns the members for people. */
   private static boolean isReplaced(Map<?, ?> member) {
     return Boolean.TRUE.equals(member.get("replaced"));
   }
@@ -161,7 +160,7 @@ public final class ClusterCommand {
     return rows;
   }
 
-  /** Returns the status for people. */
+  /** Formats the status for display. */
   public static List<String> lines(Map<?, ?> status, Instant now, int width) {
     List<String> lines = new ArrayList<>();
     List<?> nodes = (List<?>) status.get("nodes");
@@ -231,7 +230,7 @@ public final class ClusterCommand {
     return value == null ? NOTHING : value.toString();
   }
 
-  /** Returns how fast the link is, or when the last word came over it. */
+  /** Returns the link's round-trip time, or how long ago the node was last heard. */
   private static String link(Map<?, ?> node, Instant now) {
     if (UP.equals(node.get("state"))) {
       return node.get("round_trip_us") instanceof Long micros

@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that have passed or were lost, and refused logins, as lines for people. */
+/** Formats traced messages, lost messages and refused logins as lines. */
 final class Passages {
 
   private Passages() {}
 
-  /** Returns who has sent what to whom, and what has become of it. */
+  /** Formats a message's type, URI, sender, receiver and outcome. */
   static String line(Map<?, ?> passage) {
     String begin = timeAndNode(passage);
     if (passage.containsKey("left_out")) {
@@ -38,7 +38,7 @@ final class Passages {
     return text(passage, passage.containsKey("cause") ? "text" : "outcome");
   }
 
-  /** Returns who has tried to log in from where, and why that failed. */
+  /** Formats a refused login's user, address, method and reason. */
   static String refusedLogin(Map<?, ?> login) {
     return String.join(
         " ",
@@ -56,7 +56,7 @@ final class Passages {
     return Instant.ofEpochMilli(number(entry.get("time"))) + " " + text(entry, "node");
   }
 
-  /** Returns the arguments, or how long they are, where that was asked for. */
+  /** Returns the arguments or their size, if payloads were requested. */
   private static String payload(Map<?, ?> passage) {
     if (passage.containsKey("bytes")) {
       return " " + passage.get("bytes") + " bytes";
@@ -71,7 +71,7 @@ final class Passages {
     return value instanceof Number number ? number.longValue() : 0;
   }
 
-  /** Clients choose names and URIs, which must not look like more than one line. */
+  /** Escapes the value, so that a name or URI from a client cannot forge a line. */
   private static String text(Map<?, ?> passage, String key) {
     Object value = passage.get(key);
     return value == null ? "-" : VisibleText.line(String.valueOf(value));

@@ -28,7 +28,7 @@ public final class StatusCommand implements Callable<Integer> {
   private static final Duration LOOK = Duration.ofSeconds(1);
   private static final String STATUS = "node.status";
 
-  /** What a node counts, and how it is called in a table. */
+  /** The node's counters, and their labels in the table. */
   private static final Map<String, String> COUNTED = new LinkedHashMap<>();
 
   static {
@@ -64,7 +64,7 @@ public final class StatusCommand implements Callable<Integer> {
     return ExitCode.DONE;
   }
 
-  /** Two answers of a node for people. */
+  /** Formats the status, with rates computed from two samples. */
   static List<String> lines(Map<?, ?> before, Map<?, ?> after) {
     long now = number(after, "time_ms");
     List<String> lines = new ArrayList<>();

@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code starling top} shows: a table for each kind of traffic, all on one screen.
+ * The screen of {@code starling top}, with a table for each kind of traffic.
  *
- * @param answer what a node has told of the last minute
- * @param by what the tables are sorted by; null for the order of the node
+ * @param answer the node's statistics for the last minute
+ * @param by the sort key; null to keep the node's order
  */
 record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
 
@@ -37,7 +37,6 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
 
   private static final List<TopMeasure> TROUBLES = List.of(DROPS, QUEUE, TIME, ERRORS);
 
-  /** The tables. */
   private static final List<Kind> KINDS =
       List.of(
           new Kind("procedures", "uri", List.of(TIME, CALLS, QUEUE, ERRORS, BYTES)),
@@ -51,9 +50,9 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
   /**
    * A table.
    *
-   * @param list the name of its list in the answer
-   * @param name the key of the name of each
-   * @param measures what is told of each, the weightiest first
+   * @param list the key of its list in the answer
+   * @param name the key of a row's name
+   * @param measures its columns, most important first
    */
   private record Kind(String list, String name, List<TopMeasure> measures) {
 
@@ -128,7 +127,7 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
         .toList();
   }
 
-  /** Gives each table a row, and more in turn while there is room. */
+  /** Gives each table one row, and distributes the remaining room round-robin. */
   private int[] heights(List<Kind> shown, int room) {
     int[] wanted = shown.stream().mapToInt(kind -> rows(kind).size()).toArray();
     int[] heights = new int[wanted.length];
@@ -144,7 +143,10 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
     return heights;
   }
 
-  /** Chooses the first rows, and among them who is in most trouble, though they send little. */
+  /**
+   * Selects the top rows. Without {@code by}, includes the worst row of each trouble measure, even
+   * if that has little traffic.
+   */
   private List<Map<?, ?>> notable(List<Map<?, ?>> rows, int most) {
     Stream<Integer> troubled =
         by != null
@@ -197,7 +199,7 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
     return lines.stream().map(line -> shortened(line, width)).toList();
   }
 
-  /** Takes away the column that tells least, as a whole: half a number is another number. */
+  /** Drops the least useful column entirely, because a truncated number would mislead. */
   private static boolean omitsOne(List<String> keys, List<TopMeasure> measures) {
     List<TopMeasure> further = measures.subList(1, measures.size());
     return keys.subList(1, keys.size()).remove("address")

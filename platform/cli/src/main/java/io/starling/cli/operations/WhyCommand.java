@@ -61,7 +61,7 @@ public final class WhyCommand {
     terminal.print(Passages.refusedLogin(login) + ", " + times(login));
   }
 
-  /** Prints what the nodes remember of a realm, or of all. */
+  /** Prints the nodes' recent entries for one realm, or for all. */
   private int list(
       AdminOptions admin,
       String procedure,
@@ -181,7 +181,7 @@ public final class WhyCommand {
     };
   }
 
-  /** The groups of a sender whom the realm does not store. */
+  /** The groups of a sender that is not a stored user. */
   static final class GroupOption {
     @Option(
         names = "--group",
@@ -196,7 +196,7 @@ public final class WhyCommand {
     }
   }
 
-  /** Where something would happen. */
+  /** The realm of the simulated message. */
   static final class RealmOption {
     @Option(
         names = "--realm",
