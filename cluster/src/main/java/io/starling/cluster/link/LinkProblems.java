@@ -26,7 +26,7 @@ final class LinkProblems {
   private static final int HOSTS_MAX = 1024;
   private static final Duration SAID_AGAIN = Duration.ofHours(1);
 
-  /** Nodes try again at least every 30 seconds. */
+  /** Longer than the pause between two attempts to connect, which can reach about 60 seconds. */
   private static final Duration SHOWN = Duration.ofSeconds(90);
 
   private static final int SAID_IN_A_MINUTE = 20;

@@ -52,7 +52,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The links to other nodes whose handshakes have succeeded.
  *
- * <p>Threads: confined to the cluster's event loop, except for {@link #nodes} and {@link #quiet}.
+ * <p>Threads: confined to the cluster's event loop, except for {@link #nodes}, {@link #quiet},
+ * {@code carried} and {@code eventLoop}.
  */
 final class Links implements NodeLink.Home {
 

@@ -14,7 +14,7 @@ final class LocalNode {
 
   private final Hello self;
 
-  /** This node's address, as it listens on it or as another node sees it. */
+  /** The listener's host at first, and then the local address of the latest link's socket. */
   private String host;
 
   private boolean wasLinked;

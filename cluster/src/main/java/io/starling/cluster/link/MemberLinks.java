@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs this node's {@link Membership} over its links.
  *
- * <p>Threads: confined to the cluster's event loop, except for {@link #members} and {@link #table}.
+ * <p>Threads: confined to the cluster's event loop, except for {@link #members}, {@link #table},
+ * {@code outOfReach}, {@code shutDown}, {@code isWhole}, {@code missing} and {@code unrepaired}.
  */
 final class MemberLinks implements Effects<MemberMessage> {
 
@@ -132,12 +133,15 @@ final class MemberLinks implements Effects<MemberMessage> {
     return membership.up().containsAll(links.keySet());
   }
 
-  /** Returns whether there are links to all members, except replaced and released ones. */
+  /** Returns whether {@code missing} is 0. */
   boolean isWhole() {
     return missing == 0;
   }
 
-  /** Returns the number of members without a link, except replaced and released ones. */
+  /**
+   * Returns how many members' routes this node lacks, except replaced or released ones that are
+   * down.
+   */
   int missing() {
     return missing;
   }

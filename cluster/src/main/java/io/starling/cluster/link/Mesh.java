@@ -293,7 +293,10 @@ public final class Mesh implements AutoCloseable {
     return Collections.unmodifiableList(links.nodes());
   }
 
-  /** Returns the names of members that are up and that this node has no link to. */
+  /**
+   * Returns the names of members that are up, but whose route snapshot this node lacks. Members
+   * that have announced their shutdown are left out.
+   */
   public List<String> outOfReach() {
     return members.outOfReach();
   }
@@ -303,7 +306,10 @@ public final class Mesh implements AutoCloseable {
     return members.shutDown();
   }
 
-  /** Returns whether there are links to all members. */
+  /**
+   * Returns whether this node has the route snapshots of all other members, except replaced or
+   * released ones that are down.
+   */
   public boolean isWhole() {
     return members.isWhole();
   }

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The cluster's own event loop, its listeners, and connections to other nodes, with TLS on them.
  *
- * <p>Threads: {@link #dial} and {@link #open} belong to the event loop, the rest is called from
- * outside.
+ * <p>Threads: the methods that accept or create connections run on the event loop. {@code listen}
+ * and {@code close} block, and are called from outside. The getters are safe for all.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which is handled.
 final class Sockets implements AutoCloseable {

@@ -22,13 +22,13 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
     problems = List.copyOf(problems);
   }
 
-  /** Returns the same status with further problems. */
+  /** Returns a copy with further problems. */
   public ClusterStatus with(List<Problem> more) {
     return new ClusterStatus(
         name, members, Stream.concat(problems.stream(), more.stream()).toList());
   }
 
-  /** Returns the texts of the problems. */
+  /** Returns the problems' messages. */
   public List<String> warnings() {
     return problems.stream().map(Problem::text).toList();
   }
@@ -83,8 +83,8 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
   /**
    * The status of one node.
    *
-   * @param name its name; its address if it was never linked
-   * @param id null if it was never linked
+   * @param name its name; its address if only that is known
+   * @param id null if only its address is known
    * @param address its cluster address
    * @param version its Starling version; empty if it was never linked
    * @param zone its availability zone; empty if it has none, or was never linked
