@@ -52,16 +52,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves AI agents: what a user may call are tools of the agents that act for them, by the Model
- * Context Protocol.
+ * The Model Context Protocol (MCP) endpoint. An agent sees the procedures that its user may call as
+ * tools.
  *
  * <pre>{@code
  * AgentEndpoint agents = new AgentEndpoint(surroundings, settings);
  * agents.addTo(routes);
  * }</pre>
  *
- * <p>Each request is made in a WAMP session of its user, so rights, limits and locks are those of
- * every client.
+ * <p>Each request runs in a WAMP session of its user, so the usual permissions, limits and locks
+ * apply.
  *
  * <p>Threads: safe for all.
  */
@@ -72,16 +72,16 @@ public final class AgentEndpoint {
   private static final Set<String> METHODS = Set.of("DELETE", "GET", "OPTIONS", "POST");
 
   /**
-   * What it works with.
+   * The endpoint's dependencies.
    *
    * @param incarnation how often a realm was deleted
-   * @param door by which requests come in
-   * @param written what administrators have written of procedures and topics
-   * @param offers another number when somebody in a realm may be offered something else
+   * @param door admits HTTP requests and provides their WAMP sessions
+   * @param written administrators' descriptions of procedures and topics
+   * @param offers a realm's change counter, which changes when any user's catalog may have changed
    * @param isDurable whether a realm's procedure can run as a task
-   * @param mac a code of authentication that all nodes of a cluster make alike
-   * @param version of this software
-   * @param tracer records requests
+   * @param mac computes a MAC with a key that all nodes share
+   * @param version the Starling version
+   * @param tracer traces requests
    */
   public record Surroundings(
       SecurityDirectory directory,
@@ -104,7 +104,7 @@ public final class AgentEndpoint {
   private final KeptEvents kept;
   private volatile boolean isStopping;
 
-  /** Makes it; {@link #addTo} follows. */
+  /** Creates the endpoint, which serves nothing until {@link #addTo} is called. */
   public AgentEndpoint(Surroundings surroundings, AgentSettings settings) {
     this.surroundings = surroundings;
     this.settings = settings;
@@ -133,22 +133,21 @@ public final class AgentEndpoint {
     this.withSessions = new WithSessions(features, changes, server, traffic, limits, kept);
   }
 
-  /** Returns what agents have asked for. */
   public AgentTraffic traffic() {
     return traffic;
   }
 
-  /** Returns the number of sessions of agents that speak a version with sessions. */
+  /** Returns the number of MCP sessions. The stateless protocol version has none. */
   public int sessions() {
     return withSessions.size();
   }
 
-  /** Returns the number of streams on which agents are told of changes. */
+  /** Returns the number of open change notification streams. */
   public int listening() {
     return changes.followers();
   }
 
-  /** Returns the octets of events that are kept for clients that come back. */
+  /** Returns the bytes of events buffered for clients that reconnect. */
   public long keptBytes() {
     return kept.size();
   }
@@ -158,7 +157,7 @@ public final class AgentEndpoint {
     isStopping = true;
   }
 
-  /** Serves agents by a listener. */
+  /** Adds the MCP and OAuth metadata routes, unless the configured path is empty. */
   public HttpRoutes addTo(HttpRoutes routes) {
     if (!settings.path().isEmpty()) {
       for (String method : METHODS) {
@@ -175,7 +174,7 @@ public final class AgentEndpoint {
 
   // ------------------------------------------------------------------------------- the login
 
-  @SuppressWarnings("FutureReturnValueIgnored") // Each way tells of its failure itself.
+  @SuppressWarnings("FutureReturnValueIgnored") // Both paths report their own failures.
   private void handle(HttpExchange exchange) {
     if (!door.admits(exchange)) {
       return;
@@ -232,7 +231,7 @@ public final class AgentEndpoint {
         surroundings.directory().createdMillis(session.realm(), session.user()));
   }
 
-  /** Who has not said who they are is asked to, when the realm admits nobody without. */
+  /** Turns the refusal of an anonymous request into a 401 that asks for a token. */
   private static ApiError refusal(Throwable refused, @Nullable String header) {
     ApiError error = told(refused, AgentTraffic.OTHER);
     return header == null && (error.status() == 403 || error.status() == 401)
@@ -240,9 +239,7 @@ public final class AgentEndpoint {
         : error;
   }
 
-  /**
-   * Returns the session of an agent; another one when the first has ended, as sessions do in time.
-   */
+  /** Returns the agent's WAMP session, or logs in again if it has expired. */
   private ActingSession login(ActingSession first, Credential credential, Origin origin) {
     if (first.isOpen()) {
       return first;
@@ -277,7 +274,7 @@ public final class AgentEndpoint {
     return exchange.scheme() + "://" + host.replaceAll("[\"\\\\\\s]", "");
   }
 
-  // ---------------------------------------------------------------------------- what follows it
+  // ---------------------------------------------------------------------------- after the login
 
   private void serve(AgentRequest agentRequest, HttpMethod method, Body body) {
     Object id = null;
@@ -320,8 +317,8 @@ public final class AgentEndpoint {
   }
 
   /**
-   * Records a request, which all that follows then belongs to. The agent may say for each what it
-   * belongs to, and its client for the connection.
+   * Starts the request's span, and puts its context into the headers for later calls. A trace
+   * context in {@code _meta} overrides the one in the HTTP headers.
    */
   private Span trace(HttpHeaders headers, RpcMessage message) {
     TraceContext own = TraceContext.of(Untyped.dict(message.params().get("_meta"))::get);
@@ -344,7 +341,7 @@ public final class AgentEndpoint {
     return span;
   }
 
-  /** Returns what an agent is told of a request that has failed. */
+  /** Converts a failure to the JSON-RPC error that the agent receives. */
   static RpcException errorOf(RuntimeException failure, String method) {
     if (failure instanceof RpcException refused) {
       return refused;
@@ -414,7 +411,7 @@ public final class AgentEndpoint {
     return issuers.isEmpty() ? List.of() : issuers.getFirst().agentScopes();
   }
 
-  /** Tells where agents get tokens for a realm (RFC 9728). */
+  /** Serves a realm's protected resource metadata (RFC 9728), which lists its token issuers. */
   private void describe(HttpExchange exchange) {
     Answer answer;
     try {

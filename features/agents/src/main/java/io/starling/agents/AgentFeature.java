@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What AI agents are served, and the servers whose tools are procedures. */
+/** Runs the MCP endpoint, and imports the tools of external MCP servers as procedures. */
 public final class AgentFeature implements Feature {
 
   static final Metrics METRICS = new Metrics("starling.agents");
@@ -64,12 +64,12 @@ public final class AgentFeature implements Feature {
   private volatile @Nullable Router router;
 
   /**
-   * Makes it.
+   * Creates the endpoint and the clients of the external servers.
    *
-   * @param door by which requests of agents come in
-   * @param tracer records them
-   * @param descriptions those that administrators have loaded
-   * @throws FeatureException when a file with authorities cannot be read
+   * @param door admits agents' HTTP requests
+   * @param tracer traces those requests
+   * @param descriptions the descriptions that administrators have loaded
+   * @throws FeatureException if a CA file cannot be read
    */
   public AgentFeature(
       AgentSettings settings,
@@ -120,7 +120,7 @@ public final class AgentFeature implements Feature {
     }
   }
 
-  /** Returns another number when somebody in a realm may be offered something else. */
+  /** Returns a counter that changes when any user's catalog in the realm may have changed. */
   private long offers(Uri realm) {
     Router started = router;
     return (started == null ? 0 : started.callables(realm)) + descriptions.version();

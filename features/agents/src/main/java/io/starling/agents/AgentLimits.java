@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * Refuses what agents want more of than the settings allow, and counts how often.
+ * Enforces the configured limits on agents, and counts how often each is reached.
  *
  * <p>Threads: safe for all.
  */
@@ -16,17 +16,17 @@ record AgentLimits(AgentSettings settings, AgentTraffic traffic, FairMemory watc
     this(settings, traffic, new FairMemory(settings.watchedMax()));
   }
 
-  /** A session has ended because there were more. */
+  /** Counts a session that was evicted at the session limit. */
   void tooManySessions() {
     traffic.reached("sessions");
   }
 
   /**
-   * Lets a client watch another resource.
+   * Reserves memory for a client to watch another resource.
    *
-   * @param number how many it watches with this one
-   * @param size what it takes, in bytes
-   * @throws RpcException when that is too much
+   * @param number the client's watched resources, including this one
+   * @param size the memory to reserve, in bytes
+   * @throws RpcException if the count or memory limit would be exceeded
    */
   void takeWatched(AgentSession.Owner client, int number, long size) {
     if (number > settings.watched()) {
@@ -42,9 +42,9 @@ record AgentLimits(AgentSettings settings, AgentTraffic traffic, FairMemory watc
   }
 
   /**
-   * Judges what a client says that it can do, which its session keeps.
+   * Checks the size of a client's capabilities, which its session stores.
    *
-   * @throws RpcException when that is too long
+   * @throws RpcException if they are too large
    */
   void checkCapabilities(Map<String, ?> capabilities) {
     int most = settings.capabilitiesSize().toIntBytes();

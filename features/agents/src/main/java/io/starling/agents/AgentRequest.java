@@ -10,10 +10,10 @@ import io.starling.wamp.uri.Uri;
 import java.util.function.Supplier;
 
 /**
- * One HTTP request of an agent that has logged in.
+ * One HTTP request of an authenticated agent.
  *
- * @param memory for what is in the request and in the answer
- * @param login gives the session of the agent as long as it may have one; waits for the router
+ * @param memory is charged for the values in the request and the response
+ * @param login supplies the agent's WAMP session while its credentials are valid; blocks
  */
 record AgentRequest(
     Uri realm,

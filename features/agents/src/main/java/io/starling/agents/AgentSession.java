@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class AgentSession {
 
-  /** About what one takes besides what its agent can do. */
+  /** The approximate bytes per session, excluding the capabilities. */
   private static final int SIZE = 2 << 10;
 
-  /** How many streams are kept for clients that come back. */
+  /** The maximum number of response streams that a client can resume. */
   private static final int STREAMS_MAX = 32;
 
   /**
-   * Whose session it is.
+   * The client that owns a session.
    *
-   * @param user empty for all who do not say who they are
-   * @param address of those; null for users, who may be anywhere
+   * @param user empty for anonymous clients
+   * @param address an anonymous client's address; null for a user, who may connect from anywhere
    */
   record Owner(Uri realm, String user, NameHolder holder, @Nullable String address) {
 
@@ -46,7 +46,7 @@ final class AgentSession {
           user.isEmpty() ? agentRequest.exchange().address() : null);
     }
 
-    /** Returns whether it is the same user, wherever they are. */
+    /** Compares two owners, ignoring their addresses. */
     boolean isSameUser(Owner other) {
       return realm.equals(other.realm) && user.equals(other.user) && holder.equals(other.holder);
     }
@@ -55,22 +55,21 @@ final class AgentSession {
   final String id;
   final Owner owner;
 
-  /** As JSON, which takes less than a map. */
+  /** Stored as JSON, which needs less memory than a map. */
   private final String capabilities;
 
-  /** What comes without a request. */
+  /** The stream of notifications that belong to no request. */
   final EventLog news;
 
-  /** The resources that the agent watches. */
   final WatchList watched;
 
-  /** What interrupts running requests, by their ids. */
+  /** The cancel actions of running requests, by request id. */
   final Map<Object, Runnable> running = new ConcurrentHashMap<>();
 
-  /** When it was used last; belongs to {@link AgentSessions}. */
+  /** The time of last use, in nanoseconds. Guarded by {@link AgentSessions}. */
   long used;
 
-  /** Whether this node has ended the stream of news, so that the agent may have missed some. */
+  /** Whether this node closed the notification stream, so that the agent may have missed some. */
   final AtomicBoolean wasInterrupted = new AtomicBoolean();
 
   volatile String logLevel = "debug";
@@ -104,17 +103,16 @@ final class AgentSession {
     this.news = new EventLog("news", kept);
   }
 
-  /** About what it takes besides the resources that it watches, and events. */
+  /** Returns the approximate bytes used, excluding watched resources and events. */
   int size() {
     return SIZE + capabilities.length();
   }
 
-  /** Returns what the agent can do. */
   Map<String, ?> capabilities() {
     return Untyped.dict(Json.read(capabilities));
   }
 
-  /** Returns a stream for the answer to a request. */
+  /** Creates a resumable stream for the response to a request. */
   EventLog newStream() {
     String name = "s" + lastId.incrementAndGet();
     EventLog stream = new EventLog(name, kept);
@@ -122,13 +120,13 @@ final class AgentSession {
     return stream;
   }
 
-  /** Returns the stream that an event was of; null when it is forgotten. */
+  /** Returns the stream that an event id belongs to, or null if it was evicted. */
   @Nullable EventLog streamOf(String eventId) {
     String name = EventLog.nameIn(eventId);
     return name.equals("news") ? news : streams.get(name);
   }
 
-  /** Asks the client something, and returns its answer when it comes. */
+  /** Sends a request to the client. The future completes with its response. */
   CompletableFuture<Map<String, @Nullable Object>> ask(
       EventLog stream, String method, Map<String, ?> params) {
     String request = "q" + lastId.incrementAndGet();
@@ -139,7 +137,7 @@ final class AgentSession {
     return answer;
   }
 
-  /** Takes an answer of the client. */
+  /** Completes a request to the client. An error, which has a null result, counts as "cancel". */
   void answered(Object request, @Nullable Map<String, @Nullable Object> result) {
     CompletableFuture<Map<String, @Nullable Object>> waiting = asked.get(request);
     if (waiting != null) {
@@ -147,7 +145,7 @@ final class AgentSession {
     }
   }
 
-  /** Ends it: nobody waits for it any more. */
+  /** Ends the session, cancels its open requests and releases its memory. */
   void end() {
     hasEnded = true;
     news.end();

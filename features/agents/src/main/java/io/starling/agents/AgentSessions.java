@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of all agents. When there are too many, whoever has the most of them loses the one
- * that they have used least lately, so nobody can push out those of others by opening many. One
- * that is not used at all ends in time: few clients say that they have gone.
+ * The MCP sessions of all agents. At the limit, the owner with the most sessions loses its least
+ * recently used one, so a client cannot evict other clients by opening many. Idle sessions expire,
+ * because few clients end theirs.
  *
  * <p>Threads: safe for all.
  */
@@ -27,28 +27,26 @@ final class AgentSessions {
   private final LongSupplier clock;
   private final Runnable reached;
 
-  /** What they take, in bytes. */
+  /** The total size of the sessions, in bytes. */
   private long size;
 
-  /** The latest that was used is the last. */
+  /** Ordered from least to most recently used. */
   private final SequencedMap<String, AgentSession> byId = new LinkedHashMap<>();
 
   private final Map<AgentSession.Owner, SequencedMap<String, AgentSession>> byOwner =
       new HashMap<>();
 
-  /**
-   * Owners by how many sessions they have; among those with as many, the latest to use one last.
-   */
+  /** Owners by session count. Each set is ordered from least to most recently active. */
   private final TreeMap<Integer, LinkedHashSet<AgentSession.Owner>> byNumber = new TreeMap<>();
 
   /**
-   * Has no session yet.
+   * Creates an empty table.
    *
-   * @param most how many there are at once
-   * @param sizeMax what they take at most, in bytes
-   * @param idle after which time without use one ends
+   * @param most the maximum number of sessions
+   * @param sizeMax their maximum total size, in bytes
+   * @param idle the time after which an unused session expires
    * @param clock in nanoseconds
-   * @param reached is run when a session ends because there are more
+   * @param reached runs for each session that is evicted at a limit
    */
   AgentSessions(int most, long sizeMax, Duration idle, LongSupplier clock, Runnable reached) {
     this.most = most;
@@ -62,7 +60,7 @@ final class AgentSessions {
     return byId.size();
   }
 
-  /** Adds a session, and ends those that are idle, and others when there are too many. */
+  /** Adds a session, expires idle ones, and evicts others while a limit is exceeded. */
   void add(AgentSession session) {
     List<AgentSession> ended = new ArrayList<>();
     List<AgentSession> idle;
@@ -116,7 +114,7 @@ final class AgentSessions {
     return byId.get(id);
   }
 
-  /** A session is used now, and so the last of its owner's to end. */
+  /** Marks a session as its owner's most recently used. */
   synchronized void use(AgentSession session) {
     if (byId.containsKey(session.id)) {
       session.used = clock.getAsLong();
@@ -127,7 +125,6 @@ final class AgentSessions {
     }
   }
 
-  /** Forgets a session. */
   synchronized void remove(AgentSession session) {
     if (byId.remove(session.id) != null) {
       size -= session.size();
@@ -137,7 +134,7 @@ final class AgentSessions {
     }
   }
 
-  /** Returns the sessions of an owner, who stands under no number until they are given back. */
+  /** Removes an owner from both indexes and returns its sessions. {@code give} puts it back. */
   private SequencedMap<String, AgentSession> take(AgentSession.Owner owner) {
     SequencedMap<String, AgentSession> own = byOwner.remove(owner);
     if (own == null) {

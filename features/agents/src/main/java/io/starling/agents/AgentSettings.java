@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What AI agents are served, and how.
+ * The configuration section {@code agents}.
  *
- * @param path where listeners of the type {@code http} serve them, with the realm behind it; empty
- *     for nowhere
+ * @param path the path on {@code http} listeners, to which the realm is appended; empty disables
+ *     the endpoint
  */
 public record AgentSettings(
     @Key(
@@ -98,7 +98,7 @@ public record AgentSettings(
                     + " that you choose.")
         Map<String, ToolServerSettings> servers) {
 
-  /** Copies its lists. */
+  /** Copies the collections. */
   public AgentSettings {
     undescribed = List.copyOf(undescribed);
     servers = Map.copyOf(servers);
@@ -108,22 +108,22 @@ public record AgentSettings(
     return Runtime.getRuntime().maxMemory() / 8;
   }
 
-  /** Returns what all sessions take at most, in bytes. */
+  /** Returns the memory limit for all sessions, in bytes. */
   long sessionsMax() {
     return eighthOfHeap();
   }
 
-  /** Returns what the URIs of watched resources take at most, in bytes. */
+  /** Returns the memory limit for the URIs of watched resources, in bytes. */
   long watchedMax() {
     return watchedSize.bytes() == 0 ? eighthOfHeap() : watchedSize.bytes();
   }
 
-  /** Returns what events take at most that are kept, in bytes. */
+  /** Returns the memory limit for buffered events, in bytes. */
   long keptMax() {
     return Math.min(keptSize.bytes(), eighthOfHeap());
   }
 
-  /** Returns what a check takes at most, in bytes. */
+  /** Returns the memory limit for one validation, in bytes. */
   long checkMax() {
     return Math.min(checkSize.bytes(), eighthOfHeap());
   }

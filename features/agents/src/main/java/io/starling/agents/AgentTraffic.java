@@ -7,13 +7,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts what agents ask for, by method and never by what they write.
+ * Counts agents' requests by known method, so that client input never becomes a metric label.
  *
  * <p>Threads: safe for all.
  */
 public final class AgentTraffic {
 
-  /** What is none of the others. */
+  /** The label for all other methods. */
   public static final String OTHER = "other";
 
   private static final Set<String> METHODS =
@@ -51,7 +51,7 @@ public final class AgentTraffic {
     limits.computeIfAbsent(limit, name -> new LongAdder()).increment();
   }
 
-  /** Returns a method that agents are served, or {@link #OTHER}. */
+  /** Returns the method if it has its own label, otherwise {@link #OTHER}. */
   static String known(String method) {
     return METHODS.contains(method) ? method : OTHER;
   }
@@ -60,17 +60,17 @@ public final class AgentTraffic {
     counters.computeIfAbsent(known(method), name -> new LongAdder()).increment();
   }
 
-  /** Returns the requests so far, by method. */
+  /** Returns the request counts by method. */
   public Map<String, Long> requests() {
     return sums(requests);
   }
 
-  /** Returns the requests that were answered with an error of the protocol so far, by method. */
+  /** Returns the counts of JSON-RPC error responses by method. */
   public Map<String, Long> errors() {
     return sums(errors);
   }
 
-  /** Returns how often a limit of agents was reached so far, by its name. */
+  /** Returns how often each limit was reached, by its name. */
   public Map<String, Long> limits() {
     return sums(limits);
   }

@@ -6,19 +6,19 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one stream. A client that has lost its connection comes back with the id of the
- * last one that it got, and gets those behind it.
+ * The replay buffer of one server-sent event stream. A client that reconnects sends the id of its
+ * last event, and receives the later ones.
  *
  * <p>Threads: safe for all.
  */
 final class EventLog {
 
-  /** How many octets are kept at most; older events are forgotten. */
+  /** The buffer size in bytes. Above it, the oldest events are evicted. */
   private static final int KEPT_MAX = 1 << 20;
 
   private record Kept(long number, String data) {
 
-    /** What Java takes for the text. */
+    /** Returns the string's heap size in bytes. */
     int size() {
       boolean isLatin = data.chars().allMatch(character -> character <= 0xFF);
       return isLatin ? data.length() : 2 * data.length();
@@ -31,7 +31,7 @@ final class EventLog {
   private int size;
   private long last;
 
-  /** The last event that is not kept any more. */
+  /** The number of the newest event that has left the buffer. */
   private long forgotten;
 
   private boolean hasEnded;
@@ -39,16 +39,16 @@ final class EventLog {
   private @Nullable SentEvents reader;
 
   /**
-   * Makes an empty one.
+   * Creates an empty buffer.
    *
-   * @param all is told how much is kept
+   * @param all accounts for the buffered bytes
    */
   EventLog(String name, KeptEvents all) {
     this.name = name;
     this.all = all;
   }
 
-  /** Returns the stream that an id of an event is of. */
+  /** Extracts the stream name from an event id. */
   static String nameIn(String eventId) {
     int dash = eventId.lastIndexOf('-');
     return dash < 0 ? eventId : eventId.substring(0, dash);
@@ -61,14 +61,14 @@ final class EventLog {
     }
   }
 
-  /** Nobody comes back for it: events still go to who listens, but none is kept. */
+  /** Clears the buffer and stops buffering. A connected client still receives events. */
   void forgetAll() {
     isKept = false;
     all.remove(this);
     forget();
   }
 
-  /** Returns how much more is kept than before. */
+  /** Sends and buffers an event, and returns the change in buffered bytes. */
   private synchronized int keep(String data) {
     int before = size;
     Kept event = new Kept(++last, data);
@@ -87,7 +87,7 @@ final class EventLog {
     return size - before;
   }
 
-  /** Keeps nothing of what it has had so far. */
+  /** Clears the buffer. Later events are buffered again. */
   synchronized void forget() {
     kept.clear();
     size = 0;
@@ -95,8 +95,8 @@ final class EventLog {
   }
 
   /**
-   * Returns whether a client that has events up to one still gets the last one, which has the
-   * answer: it is kept, or yet to come.
+   * Returns whether a client that resumes after an event has, or will get, the stream's last event,
+   * which holds the response.
    */
   synchronized boolean hasAnswerBehind(String eventId) {
     return !hasEnded || forgotten < last || number(eventId) >= last;
@@ -109,7 +109,7 @@ final class EventLog {
     }
   }
 
-  /** Nothing more will come. */
+  /** Marks the stream as complete, and ends the HTTP response. */
   synchronized void end() {
     hasEnded = true;
     SentEvents present = reader;
@@ -120,9 +120,9 @@ final class EventLog {
   }
 
   /**
-   * Sends what comes to a connection, in place of another one.
+   * Attaches a connection in place of the previous one, and replays the missed events.
    *
-   * @param after the id of the last event that the client has; null for a new client
+   * @param after the id of the client's last event; null for a new client
    */
   synchronized void attach(SentEvents next, @Nullable String after) {
     SentEvents before = reader;
@@ -139,7 +139,7 @@ final class EventLog {
     }
   }
 
-  /** The connection is gone. */
+  /** Detaches a closed connection, unless another one has replaced it. */
   synchronized void detach(SentEvents gone) {
     if (reader == gone) {
       reader = null;

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Memory that clients share. Each gets at most half of what the others leave, so that nobody can
- * take all of it.
+ * A memory budget that clients share. Each client gets at most half of what the others leave free,
+ * so none can exhaust it.
  *
  * <p>Threads: safe for all.
  */
@@ -15,16 +15,12 @@ final class FairMemory {
   private final Map<Object, Long> taken = new HashMap<>();
   private long all;
 
-  /**
-   * Makes one of which nothing is taken.
-   *
-   * @param size in bytes
-   */
+  /** Creates a budget of {@code size} bytes. */
   FairMemory(long size) {
     this.size = size;
   }
 
-  /** Takes some for a client, or nothing when it would have too much. */
+  /** Reserves bytes for a client, or returns false if they would exceed its share. */
   synchronized boolean take(Object client, long bytes) {
     long own = taken.getOrDefault(client, 0L);
     if (own + bytes > (size - (all - own)) / 2) {
@@ -40,7 +36,7 @@ final class FairMemory {
     all -= bytes;
   }
 
-  /** Returns what all clients have taken. */
+  /** Returns the bytes reserved by all clients. */
   synchronized long taken() {
     return all;
   }

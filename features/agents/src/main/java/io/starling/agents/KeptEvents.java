@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How much the streams of all agents keep for clients that come back. When it is too much, the
- * streams that began first forget what they have.
+ * Limits the total size of all streams' replay buffers. Above the limit, the buffers of the oldest
+ * streams are cleared.
  *
  * <p>Threads: safe for all.
  */
@@ -17,16 +17,12 @@ final class KeptEvents {
   private final Map<EventLog, Long> sizes = new LinkedHashMap<>();
   private long size;
 
-  /**
-   * Has nothing yet.
-   *
-   * @param most octets that are kept
-   */
+  /** Creates a limit of {@code most} bytes. */
   KeptEvents(long most) {
     this.most = most;
   }
 
-  /** A stream keeps more than before, or less; to be called without its lock. */
+  /** Records a change in a stream's buffer size. The caller must not hold the stream's lock. */
   void add(EventLog stream, long change) {
     List<EventLog> forgotten = new ArrayList<>();
     synchronized (this) {
@@ -41,13 +37,13 @@ final class KeptEvents {
     forgotten.forEach(EventLog::forget);
   }
 
-  /** Nobody asks for a stream any more. */
+  /** Releases the bytes recorded for a stream. */
   synchronized void remove(EventLog stream) {
     Long its = sizes.remove(stream);
     size -= its == null ? 0 : its;
   }
 
-  /** Returns the octets that are kept. */
+  /** Returns the total buffered bytes. */
   synchronized long size() {
     return size;
   }

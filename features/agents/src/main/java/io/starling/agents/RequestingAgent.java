@@ -11,12 +11,12 @@ import io.starling.wamp.uri.Uri;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of the agent behind a request, whatever version of MCP it speaks. */
+/** The part of a request's context that is the same in all MCP versions. */
 abstract class RequestingAgent implements Conversation {
 
   final AgentRequest agentRequest;
 
-  /** What it says besides what it asks for. */
+  /** The request's {@code _meta} parameter. */
   final Map<String, @Nullable Object> meta;
 
   private final @Nullable Object progressToken;

@@ -18,7 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version 2026-07-28 of MCP: each request says itself what its client is and can do.
+ * Serves MCP version 2026-07-28, in which each request carries its client's version and
+ * capabilities.
  *
  * <p>Threads: safe for all; waits for procedures.
  */
@@ -30,7 +31,7 @@ final class Stateless {
   private static final Map<String, ?> EXTENSIONS = Map.of("extensions", Map.of(TASKS, Map.of()));
   private static final int HOUR_MILLIS = 3_600_000;
 
-  /** Where the name is that a header has to repeat. */
+  /** The parameter that the {@code Mcp-Name} header must repeat, by method. */
   private static final Map<String, String> NAMED =
       Map.of(
           "tools/call", "name",
@@ -40,7 +41,7 @@ final class Stateless {
           "tasks/update", "taskId",
           "tasks/cancel", "taskId");
 
-  /** What a client may keep. */
+  /** The methods whose results a client may cache. */
   private static final Set<String> CACHEABLE =
       Set.of(
           "tools/list",
@@ -64,17 +65,15 @@ final class Stateless {
     this.server = server;
   }
 
-  /**
-   * Returns whether a log message of a level is wanted by who wants those from another level on.
-   */
+  /** Returns whether a log level is at least as severe as {@code wanted}. */
   static boolean isAtLeast(String level, String wanted) {
     return LEVELS.indexOf(level) >= LEVELS.indexOf(wanted);
   }
 
   /**
-   * Returns a level of log messages.
+   * Validates the name of a log level, and returns it.
    *
-   * @throws RpcException when there is none of this name
+   * @throws RpcException if the level is unknown
    */
   static String level(String name) {
     if (!LEVELS.contains(name)) {
@@ -83,7 +82,6 @@ final class Stateless {
     return name;
   }
 
-  /** Serves a request. */
   void serve(
       AgentRequest agentRequest, Object id, String method, Map<String, @Nullable Object> params)
       throws InterruptedException {
@@ -145,7 +143,7 @@ final class Stateless {
     agentRequest.reply().finish(200, RpcMessage.response(id, whole));
   }
 
-  // ------------------------------------------------------------------------- what has to fit
+  // ------------------------------------------------------------------------------- validation
 
   private static void check(
       HttpHeaders headers, String method, Map<String, ?> params, Map<String, ?> meta) {
@@ -252,7 +250,7 @@ final class Stateless {
     }
   }
 
-  /** A request with what it says of its client. */
+  /** A request that carries its client's capabilities in {@code _meta}. */
   private static final class Agent extends RequestingAgent {
 
     Agent(AgentRequest agentRequest, Map<String, ?> params) {

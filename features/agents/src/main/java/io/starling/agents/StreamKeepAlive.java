@@ -4,10 +4,10 @@ import io.starling.transport.http.SentEvents;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether an agent still listens to events. While nothing happens it is sent a sign of life, so
- * that nobody on the way takes the connection for dead.
+ * Tracks whether an agent still reads its event stream, and sends keep-alives so that proxies do
+ * not close the idle connection.
  *
- * <p>Threads: {@link #goesOn} belongs to one thread.
+ * <p>Threads: {@link #goesOn} is confined to one thread.
  */
 final class StreamKeepAlive {
 
@@ -19,9 +19,9 @@ final class StreamKeepAlive {
   private long lastSign = System.nanoTime();
 
   /**
-   * Begins.
+   * Starts tracking a request's stream.
    *
-   * @param sent is run with each sign of life
+   * @param sent runs after each keep-alive
    */
   StreamKeepAlive(AgentRequest agentRequest, Runnable sent) {
     this.agentRequest = agentRequest;

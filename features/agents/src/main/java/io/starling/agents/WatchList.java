@@ -4,13 +4,13 @@ import io.starling.agents.offer.Watched;
 import io.starling.agents.rpc.RpcException;
 
 /**
- * The resources that a client watches, of which the settings allow so many and so much.
+ * The resources that a client watches, within the configured count and memory limits.
  *
  * <p>Threads: safe for all; waits for the router.
  */
 final class WatchList implements AutoCloseable {
 
-  /** About what it takes to watch a resource besides its URI. */
+  /** The approximate bytes per watched resource, excluding its URI. */
   private static final int SIZE = 300;
 
   private final AgentSession.Owner owner;
@@ -24,7 +24,6 @@ final class WatchList implements AutoCloseable {
     this.limits = limits;
   }
 
-  /** To hear of them. */
   Watched resources() {
     return resources;
   }
@@ -32,7 +31,7 @@ final class WatchList implements AutoCloseable {
   /**
    * Watches another resource.
    *
-   * @throws RpcException when there are too many, or they are too long
+   * @throws RpcException if the count or memory limit would be exceeded
    */
   synchronized void add(String uri) {
     if (!isClosed && !resources.has(uri)) {
@@ -42,7 +41,6 @@ final class WatchList implements AutoCloseable {
     }
   }
 
-  /** Does not watch a resource any more. */
   synchronized void remove(String uri) {
     if (!isClosed && resources.has(uri)) {
       resources.remove(uri);
@@ -50,7 +48,7 @@ final class WatchList implements AutoCloseable {
     }
   }
 
-  /** Ends with its client. */
+  /** Releases the reserved memory. */
   @Override
   public synchronized void close() {
     isClosed = true;

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of MCP that have sessions: a client says once what it can do, hears news on a stream
- * of its own, and finds a stream again that it has lost.
+ * Serves the MCP versions that have sessions. A client declares its capabilities once, receives
+ * notifications on a separate stream, and can resume a broken stream.
  *
  * <p>Threads: safe for all; waits for procedures and for clients.
  */
@@ -47,7 +47,6 @@ final class WithSessions {
   private final KeptEvents kept;
   private final AgentTraffic traffic;
 
-  /** Makes it without sessions. */
   WithSessions(
       Features features,
       Changes changes,
@@ -70,14 +69,13 @@ final class WithSessions {
             limits::tooManySessions);
   }
 
-  /** Returns the number of sessions. */
   int size() {
     return sessions.size();
   }
 
   // -------------------------------------------------------------------------------- messages
 
-  /** Serves a message that a client has sent. */
+  /** Handles a client's request, notification or response. */
   void serve(AgentRequest agentRequest, RpcMessage message) {
     Object id = message.id();
     String method = message.method();
@@ -130,7 +128,7 @@ final class WithSessions {
         server);
   }
 
-  /** Returns the session that a request names; another user's is as none. */
+  /** Returns the session that a request names. Another user's session is treated as unknown. */
   private AgentSession session(AgentRequest agentRequest) {
     String id = agentRequest.headers().get(SESSION);
     if (id == null) {
@@ -161,7 +159,7 @@ final class WithSessions {
     } catch (RpcException refused) {
       traffic.failed(method);
       answer = RpcMessage.error(id, refused);
-    } catch (RuntimeException failure) { // The client may come back for this answer as well.
+    } catch (RuntimeException failure) { // The client can resume for this response too.
       traffic.failed(method);
       RpcException error = AgentEndpoint.errorOf(failure, method);
       status = error.status();
@@ -194,7 +192,7 @@ final class WithSessions {
 
   // --------------------------------------------------------------------------------- streams
 
-  /** Serves a client that wants to hear what happens, or the rest of what it has missed. */
+  /** Handles a GET, which opens the notification stream or resumes a broken stream. */
   void listen(AgentRequest agentRequest) throws InterruptedException {
     AgentSession session = session(agentRequest);
     String last = agentRequest.headers().get(LAST_EVENT);
@@ -230,7 +228,7 @@ final class WithSessions {
     }
   }
 
-  /** Tells a client that comes back all that may have changed: nobody has followed it meanwhile. */
+  /** Reports every list and resource as changed, because nothing tracked them during the gap. */
   private static void catchUp(AgentSession session) {
     LISTS.forEach(method -> tell(session, method, Map.of()));
     session
@@ -251,7 +249,7 @@ final class WithSessions {
     agentRequest.onGone(() -> stream.detach(events));
   }
 
-  /** Ends a session that its client does not need any more. */
+  /** Handles a DELETE, which ends the session. */
   void end(AgentRequest agentRequest) {
     AgentSession session = session(agentRequest);
     sessions.remove(session);
@@ -259,7 +257,7 @@ final class WithSessions {
     agentRequest.reply().accept(HttpResponseStatus.NO_CONTENT);
   }
 
-  /** A request, whose answer may be lost on the way and fetched again. */
+  /** A request whose response stream can be resumed after a disconnect. */
   private static final class Agent extends RequestingAgent {
     private final AgentSession session;
     private final String request;
@@ -313,7 +311,7 @@ final class WithSessions {
 
     @Override
     public void onGone(Runnable action) {
-      // A lost connection ends nothing here; a client says when it has changed its mind.
+      // In these versions a disconnect cancels nothing. The client cancels explicitly.
       session.running.put(request, action);
     }
 

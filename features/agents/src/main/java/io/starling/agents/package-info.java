@@ -1,3 +1,3 @@
-/** Procedures as tools of AI agents. */
+/** The MCP endpoint, which exposes procedures as tools for AI agents. */
 @org.jspecify.annotations.NullMarked
 package io.starling.agents;

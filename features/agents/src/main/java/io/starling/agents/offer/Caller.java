@@ -28,18 +28,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the procedures behind offers, for agents.
+ * Calls procedures on behalf of agents.
  *
- * <p>A procedure whose description says {@code format: mcp} takes a keyword argument {@code mcp}
- * besides its own ones, and answers with keyword arguments that are the result as MCP has it. So it
- * can ask the user of the agent: it answers with {@code input_required}, and is called again with
- * the answers.
+ * <p>A procedure described with {@code format: mcp} receives an extra keyword argument {@code mcp},
+ * and returns an MCP result as keyword arguments. It can therefore ask the agent's user: it returns
+ * {@code input_required}, and is called again with the answers.
  */
 final class Caller {
 
   private static final String INPUT_REQUIRED = "input_required";
 
-  /** What a client has to be able to do for a request of a procedure. */
+  /** The client capability that each kind of input request needs. */
   private static final Map<String, String> CAPABILITIES =
       Map.of(
           "elicitation/create", "elicitation",
@@ -125,7 +124,7 @@ final class Caller {
                 + " executed",
             null);
       }
-      throw ended; // To ask again would be in vain, or it says when.
+      throw ended; // A retry is useless, or the error says when to retry.
     }
   }
 
@@ -159,7 +158,7 @@ final class Caller {
     List<@Nullable Object> places = new ArrayList<>();
     for (String name : offer.description.positional()) {
       if (!named.containsKey(name)) {
-        break; // Those behind it would get into its place.
+        break; // Later arguments would shift into its position.
       }
       places.add(named.remove(name));
     }
@@ -187,7 +186,7 @@ final class Caller {
     }
   }
 
-  /** Returns what an agent is told of a procedure that has failed. */
+  /** Formats a failed call for the agent: the error URI and its payload. */
   static String textOf(CallOutcome.Failure failure) {
     Object value = Contents.value(failure);
     String error = failure.error().text();
@@ -196,7 +195,7 @@ final class Caller {
         : error + ": " + (value instanceof String text ? text : Json.write(value));
   }
 
-  /** Throws when a procedure has failed; for what has no other way to tell. */
+  /** Returns the result, or throws a JSON-RPC error, for methods that have no error result. */
   static CallOutcome.Result resultOf(CallOutcome outcome) {
     return switch (outcome) {
       case CallOutcome.Result result -> result;
@@ -208,9 +207,9 @@ final class Caller {
   // --------------------------------------------------------------- procedures that speak MCP
 
   /**
-   * Calls a procedure that answers as MCP does, until it has all that it wants to know.
+   * Calls a {@code format: mcp} procedure repeatedly, until it requires no more input.
    *
-   * @param params of the request, with what the agent has answered to an earlier result
+   * @param params the request's parameters, with the agent's responses to an earlier result
    */
   CallOutcome converse(
       Offer offer, Map<String, ?> arguments, Map<String, ?> params, Conversation agent) {
@@ -258,7 +257,7 @@ final class Caller {
     return responses;
   }
 
-  /** Returns those of the requests that the agent can do something about. */
+  /** Returns the input requests that the agent has the capabilities for. */
   private static Map<String, Map<String, ?>> possible(@Nullable Object all, Conversation agent) {
     Map<String, Map<String, ?>> possible = new LinkedHashMap<>();
     Map<String, Object> missing = new TreeMap<>();

@@ -15,21 +15,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What one agent is offered, by what it knows it by. */
+/** The tools, prompts and resources that an agent is offered, indexed by name or URI. */
 final class Catalog {
 
   /**
-   * A part of the offers of a kind.
+   * One page of the offers of a kind.
    *
-   * @param next where the next part begins; null when there is none
+   * @param next the cursor of the next page; null on the last page
    */
   record Page(List<Map.Entry<String, Offer>> offers, @Nullable String next) {}
 
   /**
-   * What it follows from.
+   * The inputs from which a catalog is built.
    *
-   * @param offers all that there are
-   * @param names those that administrators have chosen
+   * @param offers all offers, including invalid ones
+   * @param names the names that administrators have chosen
    */
   record Offered(List<Offer> offers, Names names) {}
 
@@ -37,14 +37,14 @@ final class Catalog {
   private final Offered offered;
   private final Map<String, Offer> templates = new LinkedHashMap<>();
 
-  /** The beginnings of lists, by what they are of; each is written once for all agents. */
+  /** The first page of each list, serialized once for all agents. */
   private final Map<Object, SoftReference<Map<String, ?>>> beginnings = new ConcurrentHashMap<>();
 
   Catalog(Offered offered) {
     this.offered = offered;
     Naming naming = new Naming(offered.names, offered.offers);
     for (Offer offer : offered.offers) {
-      if (offer.faults.isEmpty()) { // Others are known here, so that they are not judged again.
+      if (offer.faults.isEmpty()) { // Invalid ones stay referenced, to avoid revalidation.
         byName
             .computeIfAbsent(offer.description.kind(), kind -> new TreeMap<>())
             .put(naming.of(offer), offer);
@@ -59,22 +59,21 @@ final class Catalog {
             });
   }
 
-  /** Returns what it follows from: the same object each time. */
+  /** Returns the catalog's inputs, always as the same instance. */
   Offered offered() {
     return offered;
   }
 
-  /** Returns the offers of a kind, by the names of tools and prompts, and the URIs of resources. */
+  /** Returns the offers of a kind: tools and prompts by name, resources by URI. */
   NavigableMap<String, Offer> of(Kind kind) {
     return byName.getOrDefault(kind, new TreeMap<>());
   }
 
-  /** Finds an offer by what an agent knows it by. */
   @Nullable Offer find(Kind kind, String name) {
     return of(kind).get(name);
   }
 
-  /** Returns the topic that the URI of a resource stands for; null when it is something else. */
+  /** Returns the topic of a resource URI, or null if the resource is not a topic. */
   @Nullable Uri topic(String uri) {
     Offer found = find(Kind.RESOURCE, uri);
     return found != null && found.isTopic ? found.uri : null;
@@ -86,16 +85,16 @@ final class Catalog {
     return uri != null && offered.names.isUriOf(uri, resource);
   }
 
-  /** Returns the resources that stand for many, by their URIs. */
+  /** Returns the resource templates, by URI template. */
   Map<String, Offer> templates() {
     return templates;
   }
 
   /**
-   * Returns how a list begins, which all agents ask for.
+   * Returns the cached first page of a list, which all agents request.
    *
-   * @param list what it is of; there are few
-   * @param write makes it, if nobody has asked yet
+   * @param list the cache key, of which there are few
+   * @param write builds the page on a cache miss
    */
   Map<String, ?> beginning(Object list, Supplier<Map<String, ?>> write) {
     SoftReference<Map<String, ?>> known = beginnings.get(list);
@@ -108,9 +107,9 @@ final class Catalog {
   }
 
   /**
-   * Returns a part of the offers of a kind.
+   * Returns one page of the offers of a kind.
    *
-   * @param cursor where it begins; null for the first
+   * @param cursor the last name on the previous page; null for the first page
    */
   Page page(Kind kind, @Nullable Object cursor, int most) {
     if (cursor != null && !(cursor instanceof String)) {

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the sessions of agents are offered. The router is asked what they may use when that may be
- * something else than before, and answers in a word when it is not.
+ * Caches each session's catalog. The router is queried only after the realm's change counter has
+ * changed, and returns only a version if the session's list is unchanged.
  *
  * <p>Threads: safe for all; waits for the router, so never on an event loop.
  */
@@ -38,32 +38,32 @@ public final class Catalogs {
   private static final Uri PROCEDURES = Uri.of("starling.procedure.list");
   private static final Uri TOPICS = Uri.of("starling.topic.list");
 
-  /** The longest pause that an agent waits for what it is offered. */
+  /** The longest {@code retry_after_ms} that a catalog query waits for. */
   private static final long PATIENCE_MILLIS = 2_000;
 
   /** No list has this version. */
   private static final long NEVER = 1L << 53;
 
   /**
-   * What a session was offered last.
+   * A session's cached catalog.
    *
-   * @param offers their number then
-   * @param version of the list
-   * @param changes how often it was offered something else than before
+   * @param offers the realm's change counter at the last query
+   * @param version the version of the router's list
+   * @param changes how often the session's catalog has changed
    */
   private record Held(long offers, long version, Catalog catalog, long changes) {
 
-    /** Returns the same with a later answer of the router. */
+    /** Returns a copy updated with a later response from the router. */
     Held next(long number, long told, Catalog present) {
       return new Held(number, told, present, present == catalog ? changes : changes + 1);
     }
   }
 
-  /** The router gives all callers the same document, which is quick to see. */
+  /** The router gives all callers the same document instance, so comparing is usually fast. */
   private record Key(Uri uri, boolean isTopic, Map<?, ?> document) {
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // The words are compared when it is another object.
+    @SuppressWarnings("ReferenceEquality") // Falls back to comparing the contents.
     public boolean equals(Object other) {
       return other instanceof Key key
           && isTopic == key.isTopic
@@ -73,11 +73,11 @@ public final class Catalogs {
 
     @Override
     public int hashCode() {
-      return uri.hashCode(); // That of a document takes longer than all else.
+      return uri.hashCode(); // Hashing the document would be too slow.
     }
   }
 
-  /** An offer as long as anybody has it. */
+  /** A weak cache entry, which lasts while the offer is in use. */
   private static final class Known extends WeakReference<Offer> {
     private final Key key;
 
@@ -95,19 +95,19 @@ public final class Catalogs {
   private final Map<Key, Known> offers = new ConcurrentHashMap<>();
   private final ReferenceQueue<Offer> gone = new ReferenceQueue<>();
 
-  /** Offers that are being made, for which others wait who need the same. */
+  /** The offers being built. Other threads that need one wait for its future. */
   private final Map<Key, CompletableFuture<Offer>> coming = new ConcurrentHashMap<>();
 
-  /** Agents that are offered the same have the same catalog. */
+  /** Interns catalogs, so that agents with the same offers share one. */
   private final Map<Catalog.Offered, WeakReference<Catalog>> shared = new WeakHashMap<>();
 
   /**
-   * Makes them.
+   * Creates an empty cache.
    *
-   * @param undescribed how the procedures begin that are tools though nobody has described them
-   * @param numbers gives another number when somebody in a realm may be offered something else
-   * @param names those of a realm
-   * @param checks judges schemas
+   * @param undescribed URI prefixes of procedures that are tools even without a description
+   * @param numbers returns a realm's change counter
+   * @param names returns the names that a realm's administrators have chosen
+   * @param checks runs schema validations
    */
   public Catalogs(
       List<String> undescribed,
@@ -120,19 +120,19 @@ public final class Catalogs {
     this.checks = checks;
   }
 
-  /** Returns another number when somebody in a realm may be offered something else. */
+  /** Returns a counter that changes when any user's catalog in the realm may have changed. */
   long number(Uri realm) {
     return numbers.applyAsLong(realm);
   }
 
   /**
-   * Returns what a session is offered now: the same object as before when nothing has changed, or
-   * when the router does not tell, as when the session has too many calls open.
+   * Returns a session's current catalog. It is the previous instance if nothing has changed, or if
+   * the router refuses the query, for example because of too many open calls.
    *
-   * @throws RpcException when it has not told before
+   * @throws RpcException if the router refuses and no catalog is cached
    */
   Catalog of(ActingSession session) {
-    long number = number(session.realm()); // Before the router answers, so nothing is missed.
+    long number = number(session.realm()); // Read before the query, so no change is missed.
     Held before = held.get(session);
     if (before != null && before.offers == number) {
       return before.catalog;
@@ -147,7 +147,7 @@ public final class Catalogs {
     }
   }
 
-  /** Returns how often a session was offered something else than before, as far as it has asked. */
+  /** Returns how many changes of a session's catalog its queries have seen. */
   long changes(ActingSession session) {
     Held present = held.get(session);
     return present == null ? 0 : present.changes;
@@ -180,7 +180,7 @@ public final class Catalogs {
     return catalog;
   }
 
-  /** Asks the router, and once more if the session has to slow down for a moment. */
+  /** Calls the router, and retries once after a short rate limit. */
   private static CallOutcome.Result told(ActingSession session, Uri procedure, Payload payload) {
     CallOutcome outcome = session.call(procedure, payload, CallOptions.DEFAULT).join();
     if (outcome instanceof CallOutcome.Failure refusal
@@ -200,7 +200,7 @@ public final class Catalogs {
       Catalog catalog = present == null ? null : present.get();
       if (catalog == null) {
         catalog = new Catalog(found);
-        // The catalog has its key, which is there as long as somebody has the catalog.
+        // The catalog references its key, so the weak entry lasts as long as the catalog.
         shared.put(catalog.offered(), new WeakReference<>(catalog));
       }
       return catalog;
@@ -243,7 +243,7 @@ public final class Catalogs {
     return known == null ? made(realm, key) : known;
   }
 
-  /** It takes long to make one, so agents that ask at the same time wait for the first of them. */
+  /** Builds an offer. This is slow, so concurrent callers wait for the first one. */
   private Offer made(Uri realm, Key key) {
     CompletableFuture<Offer> mine = new CompletableFuture<>();
     CompletableFuture<Offer> first = coming.putIfAbsent(key, mine);
@@ -251,7 +251,7 @@ public final class Catalogs {
       return Checks.join(first);
     }
     try {
-      Offer present = offerOf(offers.get(key)); // Somebody may have been quicker.
+      Offer present = offerOf(offers.get(key)); // Another thread may have built it.
       Offer made =
           present == null
               ? checks.run(realm, () -> make(key.uri, key.document, key.isTopic))
@@ -260,7 +260,7 @@ public final class Catalogs {
       purge();
       mine.complete(made);
       return made;
-    } catch (Throwable failed) { // Others wait for it.
+    } catch (Throwable failed) { // Other threads wait for the future.
       mine.completeExceptionally(failed);
       throw failed;
     } finally {
@@ -292,7 +292,7 @@ public final class Catalogs {
     return texts;
   }
 
-  /** Descriptions are long, so none stays behind its offer. */
+  /** Removes the entries of garbage-collected offers, whose keys hold large descriptions. */
   private void purge() {
     for (Reference<?> each = gone.poll(); each != null; each = gone.poll()) {
       if (each instanceof Known known) {

@@ -16,16 +16,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Tells an agent what has changed: lists of what it is offered, and topics that have a new event.
+ * Notifies an agent when its lists change, or when a watched topic has a new event.
  *
- * <p>Threads: {@link #follow} keeps a thread of its own busy; the rest is safe for all.
+ * <p>Threads: {@link #follow} blocks its thread; the rest is safe for all.
  */
 public final class Changes {
 
-  /** How often it is looked whether lists may have changed, which is to read a number. */
+  /** The interval of polling for list changes. A poll only reads a counter. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** After which time a session is kept that nobody else uses: it would end. */
+  /** The interval of keeping the WAMP session alive, which would expire if unused. */
   private static final long USE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final Map<String, Kind> LISTS =
@@ -37,7 +37,6 @@ public final class Changes {
   private final Catalogs catalogs;
   private final AtomicInteger followers = new AtomicInteger();
 
-  /** Makes it. */
   public Changes(Catalogs catalogs) {
     this.catalogs = catalogs;
   }
@@ -48,13 +47,13 @@ public final class Changes {
   }
 
   /**
-   * Follows changes until the agent does not listen any more, or may not.
+   * Sends change notifications until the agent disconnects or loses access.
    *
-   * @param login gives the session of the agent; another one when the first has ended
-   * @param lists the notifications of lists that it wants
+   * @param login supplies the agent's session, or a new one after it has ended
+   * @param lists the list notification methods that the agent wants
    * @param watched the resources that it watches
-   * @param begun is run when nothing is missed any more
-   * @param tell takes notifications
+   * @param begun runs once the subscriptions are active
+   * @param tell sends a notification
    */
   public void follow(
       Uri realm,
@@ -69,7 +68,7 @@ public final class Changes {
     Catalog known = catalogs.of(session);
     long changes = catalogs.changes(session);
     BlockingQueue<String> updated = new LinkedBlockingQueue<>();
-    Set<String> waiting = ConcurrentHashMap.newKeySet(); // Each is told once, however busy it is.
+    Set<String> waiting = ConcurrentHashMap.newKeySet(); // Coalesces the updates of each URI.
     Consumer<String> hearing =
         uri -> {
           if (waiting.add(uri)) {
@@ -107,7 +106,7 @@ public final class Changes {
         long sinceThen = catalogs.changes(session) - changes;
         changes += sinceThen;
         if (present != before || sinceThen > 0) {
-          boolean wasAnother = sinceThen > 1; // The agent may have asked in between.
+          boolean wasAnother = sinceThen > 1; // The agent may have seen a list in between.
           LISTS.forEach(
               (method, kind) -> {
                 if (lists.contains(method) && (wasAnother || !present.isSame(kind, before))) {

@@ -9,20 +9,20 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * Does what takes as long as others choose: checks of schemas, and of values against them. Short
- * ones are done at once. For the others there is one thread, on which realms take turns, so that
- * nobody keeps the processors from all the rest.
+ * Runs validations of schemas and values, whose cost depends on untrusted input. Short ones run on
+ * the calling thread. Longer ones share one thread on which realms take turns, so that no client
+ * can monopolize the CPUs.
  *
- * <p>Threads: safe for all; waits, so never on an event loop.
+ * <p>Threads: safe for all; blocks, so never on an event loop.
  */
 public final class Checks {
 
-  /** Of the checks that are done at once: more than nearly all take. */
+  /** The budget in bytes on the calling thread. Nearly all validations need less. */
   private static final long SHORT = 64 << 10;
 
   private static final int WAITING_MAX = 1_000;
 
-  /** A check is not a short one. */
+  /** Aborts a validation that exceeds the short budget. */
   private static final class Longer extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -36,22 +36,21 @@ public final class Checks {
   private final Runnable reached;
 
   /**
-   * Makes it.
+   * Sets the limit for validations.
    *
-   * @param sizeMax what a check may take, in bytes
-   * @param reached is run when one takes more
+   * @param sizeMax the budget of one validation, in bytes
+   * @param reached runs when a validation exceeds it
    */
   public Checks(long sizeMax, Runnable reached) {
     this.sizeMax = sizeMax;
     this.reached = reached;
   }
 
-  /** Returns what a check may take. */
   static CheckBudget effort(long sizeMax, Runnable reached) {
     return CheckBudget.of(sizeMax, "agents.check-size", reached);
   }
 
-  /** Does a check for somebody in a realm. */
+  /** Runs a validation. If it exceeds the short budget, it is rerun in the realm's turn. */
   public <T> T run(Uri realm, Supplier<T> check) {
     try {
       return new CheckBudget(Math.min(SHORT, sizeMax), Longer::new).run(check);
@@ -68,7 +67,7 @@ public final class Checks {
         () -> {
           try {
             result.complete(effort(sizeMax, reached).run(check));
-          } catch (Throwable failed) { // Somebody waits for it.
+          } catch (Throwable failed) { // The caller waits for the future.
             result.completeExceptionally(failed);
           }
         },
@@ -82,7 +81,7 @@ public final class Checks {
     return join(result);
   }
 
-  /** Waits for what somebody else does. */
+  /** Waits for a future, and rethrows a runtime exception unwrapped. */
   static <T> T join(CompletableFuture<T> result) {
     try {
       return result.join();

@@ -9,10 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Values of WAMP as contents of MCP. */
+/** Converts WAMP values to MCP content. */
 final class Contents {
 
-  /** Longer texts are told as a resource, so that an agent may choose not to read them. */
+  /** Longer strings are returned as a resource, so that an agent can choose not to read them. */
   private static final int TEXT_MAX = 64 << 10;
 
   private static final String BINARY = "application/octet-stream";
@@ -22,14 +22,14 @@ final class Contents {
   private Contents() {}
 
   /**
-   * Returns what was said as one value: the only argument, a list of several, an object of
-   * keywords, or an object of both.
+   * Returns a payload as one value: the only argument, a list of arguments, an object of keywords,
+   * or an object with both.
    */
   static @Nullable Object value(CallOutcome outcome) {
     return Description.value(outcome.args(), outcome.kwargs());
   }
 
-  /** Returns a value as a part of a message. */
+  /** Returns a value as a content block. */
   static Map<String, Object> block(@Nullable Object value, Offer of) {
     String mediaType = of.description.mediaType();
     if (value instanceof byte[] octets) {

@@ -7,40 +7,39 @@ import io.starling.wamp.uri.Uri;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One request of an agent: who makes it, and how it hears what goes on meanwhile. */
+/** The context of one agent request: its sender, and the channel for messages to it. */
 public interface Conversation {
 
-  /** Returns the realm that it is about. */
   Uri realm();
 
-  /** Returns which holder of the user's name makes it. */
+  /** Returns the identity that distinguishes the user from a deleted one of the same name. */
   NameHolder holder();
 
-  /** Makes its calls. */
+  /** Returns the WAMP session in which the request's calls are made. */
   ActingSession session();
 
-  /** Returns the place of the request in a trace, or null. */
+  /** Returns the request's trace context, or null. */
   @Nullable TraceContext trace();
 
-  /** For what its procedures answer. */
+  /** Returns the memory share that call results are charged to. */
   ValueMemory.Share memory();
 
-  /** Returns what the agent can do, as MCP has it. */
+  /** Returns the client's MCP capabilities. */
   Map<String, ?> capabilities();
 
-  /** Returns what it knows the progress by, or null when it does not want to know. */
+  /** Returns the progress token, or null if the client wants no progress. */
   @Nullable Object progressToken();
 
-  /** Returns whether it wants log messages of a level. */
+  /** Returns whether the client wants log messages of a level. */
   boolean wantsLog(String level);
 
-  /** Tells the agent something before the answer. */
+  /** Sends a notification before the response. */
   void tell(String method, Map<String, ?> params);
 
-  /** Runs something when the agent has gone without the answer. */
+  /** Sets the action that runs if the agent abandons the request. */
   void onGone(Runnable action);
 
-  /** Returns whether structured results may be other values than objects. */
+  /** Returns whether structured results may be values other than objects. */
   boolean takesAnyValue();
 
   /** Returns whether the request declares the tasks extension. */
@@ -48,14 +47,14 @@ public interface Conversation {
     return false;
   }
 
-  /** Returns the code of the error that there is no such resource. */
+  /** Returns this MCP version's error code for "resource not found". */
   int noResource();
 
   /**
-   * Lets the agent ask its user, or its model, and waits for that.
+   * Asks the agent for input from its user or model, and waits for it.
    *
-   * @param requests of MCP, by name
-   * @return the answers by name; null when they come with another request
+   * @param requests MCP input requests, by name
+   * @return the responses by name; null if they will arrive with a later request
    */
   @Nullable Map<String, ?> ask(Map<String, Map<String, ?>> requests);
 }

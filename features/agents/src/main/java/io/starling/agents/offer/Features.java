@@ -17,13 +17,13 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods of MCP that all its versions have.
+ * Implements the MCP methods that all versions share.
  *
  * <p>Threads: safe for all; waits for procedures, so never on an event loop.
  */
 public final class Features {
 
-  /** What agents are told that the server can do, in all versions. */
+  /** The server capabilities that are announced in all versions. */
   public static final Map<String, ?> CAPABILITIES =
       Map.of(
           "tools", Map.of("listChanged", true),
@@ -39,10 +39,10 @@ public final class Features {
   private final Resources resources;
 
   /**
-   * Makes them.
+   * Creates the method handlers.
    *
-   * @param pageSize how many entries a list has at once
-   * @param timeout of each call
+   * @param pageSize the maximum number of entries per page
+   * @param timeout the timeout of each call
    */
   public Features(
       Catalogs catalogs,
@@ -188,8 +188,7 @@ public final class Features {
   }
 
   /**
-   * Returns the arguments of a tool that headers of HTTP repeat, by header; empty for an unknown
-   * tool.
+   * Returns the {@code Mcp-Param-*} headers that a tool call must have; empty for an unknown tool.
    */
   public Map<String, String> headersOf(String tool, Map<String, ?> arguments, Conversation agent) {
     Offer offer = catalogs.of(agent.session()).find(Kind.TOOL, tool);

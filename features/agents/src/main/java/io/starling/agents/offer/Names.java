@@ -7,10 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the administrators of a realm have agents know its procedures and topics by.
+ * The names and resource URIs that a realm's administrators have chosen in their descriptions.
  *
- * @param chosen who has the names that administrators have chosen
- * @param chosenUris who has the URIs of resources that they have chosen
+ * @param chosen the procedure or topic of each name
+ * @param chosenUris the procedure or topic of each resource URI
  */
 public record Names(Uri realm, Map<String, Subject> chosen, Map<String, Subject> chosenUris) {
 
@@ -18,10 +18,10 @@ public record Names(Uri realm, Map<String, Subject> chosen, Map<String, Subject>
   record Subject(Uri uri, boolean isTopic) {}
 
   /**
-   * Makes those of a realm.
+   * Collects the names from a realm's descriptions.
    *
-   * @param procedures what administrators have written of them
-   * @param topics the same of topics
+   * @param procedures the administrators' procedure descriptions
+   * @param topics their topic descriptions
    */
   public static Names of(
       Uri realm, Map<Uri, Map<String, Object>> procedures, Map<Uri, Map<String, Object>> topics) {
@@ -31,7 +31,7 @@ public record Names(Uri realm, Map<String, Subject> chosen, Map<String, Subject>
     return names;
   }
 
-  /** Of those that are chosen twice, the first URI in the alphabet has the name, on all nodes. */
+  /** If a name is chosen twice, the alphabetically first URI wins, so that all nodes agree. */
   private void add(Map<Uri, Map<String, Object>> written, boolean areTopics) {
     written.entrySet().stream()
         .sorted(Comparator.comparing(entry -> entry.getKey().text()))

@@ -15,46 +15,47 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What an agent knows its offers by: tools and prompts by a name, resources by a URI. Nobody gets
- * calls that are for somebody else, whoever comes first:
+ * Assigns names to tools and prompts, and URIs to resources. No callee can capture another's calls,
+ * regardless of registration order:
  *
  * <ul>
- *   <li>What an administrator has chosen is used as it is.
- *   <li>What is made of the URI of a procedure is for this procedure.
- *   <li>What a callee has chosen is used as it is, unless it is one of the above, could be made of
- *       the URI of somebody else's procedure, or is chosen by several. Then each has something
- *       behind it that only its procedure has.
+ *   <li>An administrator's choice is used unchanged.
+ *   <li>A name derived from a procedure's URI is reserved for that procedure.
+ *   <li>A callee's choice is used unchanged, unless it is one of the above, could be derived from
+ *       another service's URI, or is chosen by several callees. It then gets a suffix that is
+ *       unique to its procedure.
  * </ul>
  */
 final class Naming {
 
   static final int LENGTH_MAX = Description.NAME_MAX;
 
-  /** Stands before the code of a procedure. */
+  /** Separates a callee's chosen name from its procedure's hash. */
   private static final String MARK = "___";
 
-  /** More than anybody can find another URI for. */
+  /** Enough base-36 digits that finding a colliding URI is infeasible. */
   private static final int CODE_LENGTH = 16;
 
   /**
-   * The same behind a name that is made of a URI: only who may register its like could find one.
+   * The hash after a derived name can be short: a collision needs permission to register a similar
+   * URI.
    */
   private static final int HASH_BYTES = 4;
 
   private final Names names;
 
-  /** Whose URIs make these names; where there are several, the one that has no underscore. */
+  /** The procedure of each derived name. In a conflict, a URI without underscores wins. */
   private final Map<String, Uri> made = new HashMap<>();
 
   /** How many callees have chosen a name, or the URI of a resource. */
   private final Map<String, Integer> wishes = new HashMap<>();
 
-  /** The words that URIs begin with. */
+  /** The first components of the realm's URI and the offers' URIs. */
   private final Set<String> beginnings = new HashSet<>();
 
   private final Set<Uri> topics = new HashSet<>();
 
-  /** How the URIs of resources begin that are made of those of topics and procedures. */
+  /** The prefix of resource URIs that are derived from topic and procedure URIs. */
   private final String resources;
 
   Naming(Names names, List<Offer> offers) {
@@ -86,7 +87,7 @@ final class Naming {
         Comparator.comparing((Uri uri) -> uri.text().indexOf('_') >= 0).thenComparing(Uri::text));
   }
 
-  /** Returns the word before a separator; nothing where there is none. */
+  /** Returns the text before the first separator; empty if there is none. */
   private static String beginning(String text, char separator) {
     return text.substring(0, Math.max(0, text.indexOf(separator)));
   }
@@ -95,17 +96,17 @@ final class Naming {
     return uri.replaceAll("[^a-zA-Z0-9-]", "_");
   }
 
-  /** Returns what a URI begins with, up to its last word. */
+  /** Returns a URI without its last component. */
   private static String neighbourhood(Uri uri) {
     return uri.text().substring(0, uri.text().lastIndexOf('.') + 1);
   }
 
-  /** Returns whether two procedures are next to each other, as those of one service are. */
+  /** Returns whether two URIs differ only in the last component, as within one service. */
   static boolean areNeighbours(Offer one, Offer other) {
     return neighbourhood(one.uri).equals(neighbourhood(other.uri));
   }
 
-  /** Returns what an agent knows an offer by. */
+  /** Returns the name or resource URI under which agents see an offer. */
   String of(Offer offer) {
     return offer.description.kind() == Kind.RESOURCE ? uri(offer) : name(offer);
   }
@@ -159,7 +160,7 @@ final class Naming {
     return names.isUriOf(wanted, offer) || isFree ? wanted : exact(wanted, offer);
   }
 
-  /** Returns a URI that stands for one procedure only, whatever others have chosen. */
+  /** Appends the procedure as a fragment, so that the resource URI is unambiguous. */
   static String exact(String uri, Offer offer) {
     return uri + "#" + offer.uri;
   }

@@ -10,15 +10,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A procedure or topic that agents are offered. Two of the same are one object, however many agents
- * have it.
- */
+/** A procedure or topic that is offered to agents. All agents share one instance of each offer. */
 final class Offer {
 
   private static final int FAULTS_MAX = 20;
 
-  /** What a procedure takes of which nothing is said. */
+  /** The argument schema of a procedure that declares none. */
   private static final Map<String, ?> ANY_ARGUMENTS =
       Map.of(
           "type",
@@ -33,10 +30,9 @@ final class Offer {
   final Uri uri;
   final Description description;
 
-  /** Whether it is a topic and no procedure. */
   final boolean isTopic;
 
-  /** What is wrong with its description; it is not offered then. */
+  /** The errors in the description. An offer with errors is hidden from agents. */
   final List<String> faults;
 
   private final @Nullable WampSchema arguments;
@@ -52,9 +48,9 @@ final class Offer {
     this.faults = found.stream().distinct().limit(FAULTS_MAX).map(Violation::brief).toList();
   }
 
-  // ----------------------------------------------------------------------- what it takes and gives
+  // ------------------------------------------------------------------------ arguments and result
 
-  /** Says what it is good for. */
+  /** Returns the description text, or else the title, or else the URI. */
   String purpose() {
     String text = description.text();
     if (!text.isEmpty()) {
@@ -63,7 +59,6 @@ final class Offer {
     return description.title().isEmpty() ? uri.text() : description.title();
   }
 
-  /** Returns the schema of its arguments. */
   Map<String, ?> argumentSchema() {
     Map<String, ?> declared = description.arguments();
     if (declared == null) {
@@ -78,12 +73,12 @@ final class Offer {
     return typed;
   }
 
-  /** Returns what is wrong with arguments. */
+  /** Validates arguments, and returns the violations. */
   List<String> argumentFaults(Map<String, ?> given) {
     return arguments == null ? List.of() : arguments.faults(given);
   }
 
-  /** Returns what is wrong with a result. */
+  /** Validates a result, and returns the violations. */
   List<String> resultFaults(@Nullable Object value) {
     return result == null ? List.of() : result.faults(value);
   }

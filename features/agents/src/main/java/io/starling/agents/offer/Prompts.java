@@ -26,7 +26,7 @@ final class Prompts {
     this.checks = checks;
   }
 
-  /** Returns a prompt as agents are told of it. */
+  /** Returns a prompt's entry in {@code prompts/list}. */
   static Map<String, Object> told(String name, Offer offer) {
     Map<String, Object> told = new LinkedHashMap<>();
     told.put("name", name);
@@ -71,7 +71,7 @@ final class Prompts {
         List.of(Map.of("role", "user", "content", Contents.block(Contents.value(result), prompt))));
   }
 
-  /** Returns the values that a schema names of an argument, and that begin as the user has. */
+  /** Returns an argument's {@code enum} and {@code examples} values that match a typed prefix. */
   static Map<String, ?> complete(Offer offer, Map<String, ?> argument) {
     String name = RpcMessage.text(argument, "name");
     String begun = RpcMessage.text(argument, "value").toLowerCase(Locale.ROOT);

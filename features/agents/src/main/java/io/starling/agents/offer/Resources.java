@@ -24,7 +24,7 @@ final class Resources {
   private static final Uri LAST_EVENT = Uri.of("starling.topic.get");
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
-  /** What a URI stands for. */
+  /** The offer that a URI resolves to, and the values of its template variables. */
   record Found(Offer offer, Map<String, String> variables) {}
 
   private final Caller caller;
@@ -38,7 +38,7 @@ final class Resources {
     return uri != null && VARIABLE.matcher(uri).find();
   }
 
-  /** Returns a resource as agents are told of it. */
+  /** Returns the list entry of a resource or template. */
   static Map<String, Object> told(String uri, Offer offer) {
     Map<String, Object> told = new LinkedHashMap<>();
     told.put(isTemplate(offer) ? "uriTemplate" : "uri", uri);
@@ -58,9 +58,9 @@ final class Resources {
   }
 
   /**
-   * Finds what a URI stands for; null when it stands for nothing. What the templates of several
-   * services would take is nobody's, unless an administrator has chosen one: each can be asked with
-   * its procedure behind the URI.
+   * Resolves a resource URI, or returns null. A URI that matches templates of several services
+   * resolves to none, unless an administrator has chosen one. Appending {@code #} and a procedure's
+   * URI selects that procedure.
    */
   static @Nullable Found find(Catalog catalog, String uri) {
     Offer exact = catalog.find(Kind.RESOURCE, uri);
@@ -89,10 +89,9 @@ final class Resources {
   }
 
   /**
-   * Returns what the names in a template stand for in a URI; null when it is not of the template.
-   * Each stands for as much as it can, the first one first, but for no slash and no number sign,
-   * behind which the procedure is. This takes one pass from the end, since agents choose how long a
-   * URI is.
+   * Matches a URI against a template, and returns the variables, or null on a mismatch. Variables
+   * are greedy from left to right, but contain no slash and no {@code #}, which precedes the
+   * procedure. Matching takes one backward pass, because agents control the URI's length.
    */
   static @Nullable Map<String, String> variables(String template, String uri) {
     Matcher variable = VARIABLE.matcher(template);

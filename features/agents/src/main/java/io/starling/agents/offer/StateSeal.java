@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Seals what a procedure wants to find again when an agent comes back with the answers of its user.
- * It is good for an hour, for the same user and the same procedure, on all nodes.
+ * Signs the {@code requestState} that a procedure gets back with the user's answers. The state is
+ * valid for an hour, for the same user and procedure, on all nodes.
  */
 public final class StateSeal {
 
@@ -22,9 +22,9 @@ public final class StateSeal {
   private final InstantSource clock;
 
   /**
-   * Makes it.
+   * Creates a signer.
    *
-   * @param mac a code of authentication that all nodes of a cluster make alike
+   * @param mac computes a MAC with a key that all nodes share
    */
   public StateSeal(UnaryOperator<byte[]> mac, InstantSource clock) {
     this.mac = mac;
@@ -41,9 +41,9 @@ public final class StateSeal {
   }
 
   /**
-   * Returns what was sealed.
+   * Verifies a signed state, and returns its content.
    *
-   * @throws RpcException when that was not here, not for this, or long ago
+   * @throws RpcException if it is forged, expired, or for another user or procedure
    */
   String open(String text, Conversation agent, Offer of) {
     String[] parts = text.split("\\.", -1);
@@ -58,7 +58,7 @@ public final class StateSeal {
         return String.valueOf(values.getFirst());
       }
     } catch (IllegalArgumentException malformed) {
-      // As one that somebody has changed.
+      // Treated like a forged state.
     }
     throw RpcException.invalid("requestState: expired, or not issued for this request");
   }

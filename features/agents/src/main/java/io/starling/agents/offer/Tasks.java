@@ -118,8 +118,9 @@ final class Tasks {
   }
 
   /**
-   * A tool's description leaves with its last worker. The agent may have seen a result schema, so
-   * the substitute has one too, which makes the result structured.
+   * Finds a task's tool, or builds a substitute, because a description disappears with its last
+   * worker. The agent may have seen a result schema, so the substitute has one too, which makes the
+   * result structured.
    */
   private Offer tool(Uri procedure, CallOutcome outcome, Conversation agent) {
     for (Offer tool : catalogs.of(agent.session()).of(Kind.TOOL).values()) {

@@ -11,8 +11,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Arguments that agents can only give as texts: those of prompts, and those in the URI of a
- * resource. A number, for which the schema asks, comes as {@code "3"}.
+ * Parses the arguments of prompts and resource URIs, which agents can only send as strings. For
+ * example, a number arrives as {@code "3"}.
  */
 final class TextArguments {
 
@@ -21,10 +21,10 @@ final class TextArguments {
   private TextArguments() {}
 
   /**
-   * Returns the arguments as the schema of a procedure wants them. A text that is no such value
-   * stays as it is, and an empty one is as none.
+   * Parses as JSON each argument whose schema allows no string. Such an argument is omitted if
+   * empty, and unchanged if it is not valid JSON.
    *
-   * @param memory for what is in them
+   * @param memory is charged for the parsed values
    */
   static Map<String, @Nullable Object> read(
       Offer offer, Map<String, ?> given, LongConsumer memory) {

@@ -28,7 +28,7 @@ final class Tools {
     this.checks = checks;
   }
 
-  /** Returns a tool as agents are told of it. */
+  /** Returns a tool's entry in {@code tools/list}. */
   static Map<String, Object> told(String name, Offer offer, boolean takesAnyValue) {
     Description description = offer.description;
     Map<String, Object> told = new LinkedHashMap<>();
@@ -124,7 +124,7 @@ final class Tools {
   private Map<String, ?> result(Offer tool, CallOutcome.Result outcome, Conversation agent) {
     Object value = Contents.value(outcome);
     List<String> faults = faults(tool, value, agent);
-    if (!faults.isEmpty()) { // Agents that do not know what is done do it again.
+    if (!faults.isEmpty()) { // Say that the tool ran, or the agent would call it again.
       return error(
           "the tool was executed, but its result does not match its schema: "
               + String.join("; ", faults));

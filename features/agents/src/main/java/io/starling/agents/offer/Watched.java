@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources that an agent watches. While it listens, each one that is a topic has a
- * subscription; another one may become a topic later.
+ * The resources that an agent watches. While the agent listens, each topic resource has a
+ * subscription. Other resources are tracked because they may become topics.
  *
  * <p>Threads: safe for all; waits for the router, so never on an event loop.
  */
@@ -23,9 +23,9 @@ public final class Watched {
       new ActingSession.Watched(CompletableFuture.completedFuture(null), () -> {});
 
   /**
-   * Who listens.
+   * The stream that receives the updates.
    *
-   * @param updated is told the URIs of resources that have changed
+   * @param updated receives the URI of each changed resource
    */
   private record Listener(ActingSession session, Catalog catalog, Consumer<String> updated) {
 
@@ -37,25 +37,22 @@ public final class Watched {
   private final Map<String, ActingSession.Watched> resources = new HashMap<>();
   private @Nullable Listener listener;
 
-  /** Watches nothing yet. */
   public Watched() {}
 
-  /** Returns how many there are. */
   public synchronized int size() {
     return resources.size();
   }
 
-  /** Returns them as they are now. */
+  /** Returns a snapshot of the watched URIs. */
   public synchronized Set<String> uris() {
     return Set.copyOf(resources.keySet());
   }
 
-  /** Returns whether a resource is among them. */
   public synchronized boolean has(String uri) {
     return resources.containsKey(uri);
   }
 
-  /** Watches another resource; an agent that listens misses no event of it from now on. */
+  /** Watches a resource. After this returns, a listening agent misses none of its events. */
   public synchronized void add(String uri) {
     if (!resources.containsKey(uri)) {
       ActingSession.Watched begun = watched(uri, NOTHING);
@@ -64,7 +61,6 @@ public final class Watched {
     }
   }
 
-  /** Does not watch a resource any more. */
   public synchronized void remove(String uri) {
     ActingSession.Watched watched = resources.remove(uri);
     if (watched != null) {
@@ -72,7 +68,7 @@ public final class Watched {
     }
   }
 
-  /** Tells an agent of events through a session, in place of who has heard of them before. */
+  /** Replaces the listener, and subscribes to the watched topics in its session. */
   synchronized void hear(ActingSession session, Catalog catalog, Consumer<String> updated) {
     Listener before = listener;
     Listener next = new Listener(session, catalog, updated);
@@ -84,10 +80,10 @@ public final class Watched {
     List<ActingSession.Watched> old = new ArrayList<>(isSame ? List.of() : resources.values());
     resources.replaceAll((uri, present) -> watched(uri, isSame ? present : NOTHING));
     resources.values().forEach(each -> each.begun().join());
-    old.forEach(each -> each.end().run()); // Not before: events would be missed in between.
+    old.forEach(each -> each.end().run()); // Unsubscribe last, so that no event is missed.
   }
 
-  /** Somebody does not listen any more. */
+  /** Ends the subscriptions, unless another listener has taken over. */
   synchronized void end(Consumer<String> updated) {
     if (listener != null && listener.updated.equals(updated)) {
       listener = null;

@@ -1,3 +1,3 @@
-/** What an agent is offered: tools, prompts and resources, and how they are used. */
+/** The tools, prompts and resources that agents are offered, and the MCP methods for them. */
 @org.jspecify.annotations.NullMarked
 package io.starling.agents.offer;

@@ -7,16 +7,16 @@ import java.net.URI;
 import java.util.stream.Stream;
 
 /**
- * Where an MCP server is.
+ * The URL of an MCP server.
  *
  * @param target path and query
  */
 record Address(Upstream host, String target) {
 
   /**
-   * Reads a URL.
+   * Parses a URL.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if it is invalid
    */
   static Address of(String url) {
     URI uri = URI.create(url);
@@ -24,7 +24,7 @@ record Address(Upstream host, String target) {
         Upstream.of(uri.getScheme() + "://" + uri.getRawAuthority()), Upstream.targetOf(uri));
   }
 
-  /** Returns the same server at another path, when a URL is that. */
+  /** Resolves a redirect location, which must be on the same server. */
   Address movedTo(String url) {
     Address next = of(URI.create(this + target).resolve(url).toString());
     if (!next.host.equals(host)) {
@@ -38,7 +38,7 @@ record Address(Upstream host, String target) {
     return SecretMask.forData(Stream.of(target.split("[?&]", -1)).map(Secret::of).toList());
   }
 
-  /** Without path and query, which may have secrets. */
+  /** Omits the path and query, which may contain secrets. */
   @Override
   public String toString() {
     String name = host.host().indexOf(':') < 0 ? host.host() : "[" + host.host() + "]";

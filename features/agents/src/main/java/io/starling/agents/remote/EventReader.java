@@ -8,16 +8,16 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the events in a stream of them (server-sent events, WHATWG HTML, section 9.2).
+ * Parses a stream of server-sent events (WHATWG HTML, section 9.2).
  *
- * <p>Threads: belongs to one at a time.
+ * <p>Threads: one thread at a time.
  */
 final class EventReader {
 
   /**
    * An event.
    *
-   * @param id of the last event that had one; empty when none had
+   * @param id the most recent event id in the stream; empty if there was none
    */
   record Event(String id, String data) {}
 
@@ -30,19 +30,15 @@ final class EventReader {
   private boolean hasData;
   private boolean wasReturn;
 
-  /**
-   * Makes one.
-   *
-   * @param sizeMax of an event
-   */
+  /** Creates a parser for events of at most {@code sizeMax} bytes. */
   EventReader(int sizeMax) {
     this.sizeMax = sizeMax;
   }
 
   /**
-   * Takes a part of the stream.
+   * Parses the next chunk of the stream.
    *
-   * @throws ServerFailure when an event is too long
+   * @throws ServerFailure if an event is too long
    */
   void add(byte[] part) {
     for (byte octet : part) {
@@ -86,21 +82,21 @@ final class EventReader {
           retry = Duration.ofMillis(Long.parseLong(value));
         }
       }
-      default -> {} // A comment, or what only browsers need.
+      default -> {} // A comment, or a field that only browsers need.
     }
   }
 
-  /** Takes the next event out; null when there is none yet. */
+  /** Removes and returns the next event, or null if none is complete. */
   @Nullable Event next() {
     return found.poll();
   }
 
-  /** Returns the id of the last event that had one; empty when none had. */
+  /** Returns the most recent event id; empty if there was none. */
   String lastId() {
     return id;
   }
 
-  /** Returns how long a client should wait before it comes back. */
+  /** Returns the reconnection delay that the server has requested. */
   Duration retry() {
     return retry;
   }

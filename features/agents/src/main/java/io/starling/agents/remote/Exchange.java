@@ -12,14 +12,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to a server, and all that comes for it: the result, or a part of it before the
- * connection breaks, and what the server tells or asks meanwhile.
+ * One JSON-RPC request to an MCP server. Reads the result, resumes a broken stream, and handles the
+ * server's interleaved notifications and requests.
  *
- * <p>Threads: one waits for the result.
+ * <p>Threads: one thread waits for the result.
  */
 final class Exchange {
 
-  /** Before a server is asked again. */
+  /** The minimum delay before a retry. */
   static final Duration PAUSE_MIN = Duration.ofMillis(250);
 
   private static final int OK = 200;
@@ -31,10 +31,10 @@ final class Exchange {
   private final Question question;
   private final long id;
 
-  /** The id of the last event that had one, whichever stream it came by; empty when none had. */
+  /** The most recent event id on any of this request's streams; empty if there was none. */
   private String lastEvent = "";
 
-  /** Makes it; {@link #begin} follows. */
+  /** Sends nothing until {@link #begin} is called. */
   Exchange(
       ServerRequests requests, Duration connectTimeout, Terms terms, Question question, long id) {
     this.requests = requests;
@@ -44,7 +44,7 @@ final class Exchange {
     this.id = id;
   }
 
-  /** Returns what the server knows the request by. */
+  /** Returns the JSON-RPC request id. */
   long id() {
     return id;
   }
@@ -52,7 +52,7 @@ final class Exchange {
   /**
    * Sends the request.
    *
-   * @param params those of the question, with what the terms add
+   * @param params the question's parameters, plus those that the version requires
    */
   ServerResponse begin(HttpHeaders headers, Map<String, ?> params) {
     ServerResponse response =
@@ -62,7 +62,7 @@ final class Exchange {
     return response;
   }
 
-  /** Tells older versions in words what newer ones see by the end of the connection. */
+  /** Cancels the request. Older versions need a notification; newer ones see the disconnect. */
   private void giveUp(Runnable end) {
     if (!terms.isStateless()) {
       tell(RpcMessage.notification("notifications/cancelled", Map.of("requestId", id)));
@@ -75,10 +75,10 @@ final class Exchange {
   }
 
   /**
-   * Waits for the result; a stream that breaks before is taken up again.
+   * Waits for the result, and resumes the stream if it breaks first.
    *
-   * @throws RpcException when the server refuses the request
-   * @throws ServerFailure when there is no answer
+   * @throws RpcException if the server refuses the request
+   * @throws ServerFailure if there is no response
    */
   Map<String, @Nullable Object> result(ServerResponse first) throws InterruptedException {
     ServerResponse response = first;
@@ -101,25 +101,25 @@ final class Exchange {
   }
 
   /**
-   * Returns whether an error is about this request, and not about who sends it: the server may have
-   * done something then, whatever the status of HTTP is. For a session that is gone, it is 404.
+   * Returns whether an error concerns this request rather than the session. If so, the server may
+   * have executed it, whatever the HTTP status. An expired session yields 404.
    */
   private boolean hasAnswered(Map<?, ?> message, ServerResponse response) {
     return isAnswer(message) && (terms.session() == null || response.status() != NOT_FOUND);
   }
 
-  /** Returns the error that a message tells. */
+  /** Converts a JSON-RPC error message to an exception. */
   static RpcException refusal(Map<?, ?> message, int status) {
     Map<String, @Nullable Object> error = Untyped.dict(message.get("error"));
     int code = error.get("code") instanceof Number number ? number.intValue() : 0;
     return new RpcException(code, status, String.valueOf(error.get("message")), null);
   }
 
-  /** Takes what comes beside the answer. */
+  /** Handles a notification or request from the server. */
   void take(Map<?, ?> message) {
     Object asked = message.get("id");
     Object method = message.get("method");
-    if (asked != null) { // The server asks in turn, as only older versions do.
+    if (asked != null) { // A server request, which only older versions send.
       tell(
           "ping".equals(method)
               ? RpcMessage.response(asked, Map.of())
@@ -129,11 +129,11 @@ final class Exchange {
     }
   }
 
-  // ------------------------------------------------------------------- streams that break off
+  // ------------------------------------------------------------------------- broken streams
 
   /**
-   * Takes a stream up again. The server has got the request: whatever it says now, it must not get
-   * it again.
+   * Resumes a broken stream. The server has received the request, so no failure here may cause it
+   * to be resent.
    */
   private ServerResponse rest(ServerResponse ended) {
     if (!ended.lastEvent().isEmpty()) {

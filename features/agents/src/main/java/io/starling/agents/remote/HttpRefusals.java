@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 
-/** What it means that a server answers with another status of HTTP than those of success. */
+/** Interprets an MCP server's non-2xx HTTP responses. */
 final class HttpRefusals {
 
   private static final int TEXT_MAX = 200;
   private static final int NOT_IMPLEMENTED = 501;
 
-  /** Others, such as those that lead to a login, do not mean that the server is elsewhere. */
+  /** Other redirects, such as to a login page, do not mean that the server has moved. */
   private static final Set<Integer> MOVED = Set.of(301, 307, 308);
 
-  /** The server is at another path. */
+  /** A redirect to another path. */
   static final class Moved extends ServerFailure {
     private static final long serialVersionUID = 1;
 
@@ -41,11 +41,11 @@ final class HttpRefusals {
   private HttpRefusals() {}
 
   /**
-   * Returns the error that the protocol has for it.
+   * Returns the JSON-RPC error message in a response body.
    *
-   * @param memory for what is in the body
-   * @throws RpcException with the code 0 when there is none
-   * @throws ServerFailure when the request was not even looked at
+   * @param memory is charged for the parsed body
+   * @throws RpcException with code 0 if the body has no such message
+   * @throws ServerFailure if the server did not process the request, or has failed
    */
   static Map<?, ?> message(Upstreams.Response response, String body, LongConsumer memory) {
     int status = response.status();
@@ -70,7 +70,7 @@ final class HttpRefusals {
     } catch (ValueMemory.Refusal full) {
       throw ServerResponse.tooLarge(full);
     } catch (IllegalArgumentException | ProtocolViolation other) {
-      // A page for people.
+      // Not JSON, for example an HTML page.
     }
     String text = "HTTP " + status + " " + body.substring(0, Math.min(TEXT_MAX, body.length()));
     if (status >= 500 && status != NOT_IMPLEMENTED) {

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks an MCP server, in the version of the protocol that it speaks: the one without sessions is
- * tried first.
+ * The client of one MCP server. It negotiates the protocol version, and tries the stateless one
+ * first.
  *
  * <p>Threads: safe for all; waits for the server, so never on an event loop.
  */
@@ -31,10 +31,10 @@ final class McpClient {
   private static final String CHANGED = "notifications/tools/list_changed";
   private static final Duration LONG = Duration.ofDays(1);
 
-  /** Between requests that a server puts off. */
+  /** The maximum delay between retries of a request that the server defers. */
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
 
-  /** Errors that tell what is wrong with a request, and not with who sends it. */
+  /** Error codes that concern the request, so that a new session would not help. */
   private static final Set<Integer> OF_THE_REQUEST =
       Set.of(
           RpcException.INVALID_PARAMS,
@@ -50,10 +50,10 @@ final class McpClient {
   private volatile Terms terms = Terms.FIRST;
 
   /**
-   * Makes one.
+   * Creates an unconnected client.
    *
-   * @param connectTimeout in which the server has to say what it speaks
-   * @param self how the node names itself
+   * @param connectTimeout the timeout of version negotiation
+   * @param self the node's {@code clientInfo}
    */
   McpClient(ServerRequests requests, Duration connectTimeout, Map<String, ?> self) {
     this.requests = requests;
@@ -61,12 +61,12 @@ final class McpClient {
     this.self = self;
   }
 
-  // -------------------------------------------------------------------------------- to begin
+  // ----------------------------------------------------------------------------- negotiation
 
   /**
-   * Agrees with the server on a version, beginning at the configured URL.
+   * Negotiates a protocol version, starting at the configured URL.
    *
-   * @throws ServerFailure when it cannot be reached, or speaks none of ours
+   * @throws ServerFailure if the server is unreachable, or no version is shared
    */
   void connect() throws InterruptedException {
     agreeing.lockInterruptibly();
@@ -136,17 +136,17 @@ final class McpClient {
   // -------------------------------------------------------------------------------- requests
 
   /**
-   * Asks, and waits for the result.
+   * Sends a request, and waits for the result.
    *
-   * @throws RpcException when the server refuses
-   * @throws ServerFailure when it cannot be asked, or asks for what a node does not have
+   * @throws RpcException if the server refuses it
+   * @throws ServerFailure if the server is unreachable, or needs input that a node cannot give
    */
   Map<String, @Nullable Object> ask(Question question) throws InterruptedException {
     Map<String, @Nullable Object> result = askInTerms(question);
     return isComplete(result) ? result : askAgain(question, result);
   }
 
-  /** Asks again as often as the server puts the request off, with the state that it has given. */
+  /** Retries with the server's {@code requestState} for as long as it defers the request. */
   private Map<String, @Nullable Object> askAgain(
       Question question, Map<String, @Nullable Object> first) throws InterruptedException {
     Backoff.Retries pauses = Backoff.doubling(Exchange.PAUSE_MIN, PAUSE_MAX).start(new Random());
@@ -159,9 +159,9 @@ final class McpClient {
   }
 
   /**
-   * Returns whether a result is the last one; else the request is to come again.
+   * Returns whether a result is final. If not, the request must be repeated.
    *
-   * @throws ServerFailure when the server wants an answer first: nobody is there to give one
+   * @throws ServerFailure if the server requires input, because there is no user to ask
    */
   private static boolean isComplete(Map<String, @Nullable Object> result) {
     Object type = result.get("resultType"); // Older versions have none.
@@ -183,7 +183,7 @@ final class McpClient {
                 + String.join(", ", requests.keySet()));
   }
 
-  /** Asks; a server that does not know the node any more is met anew. */
+  /** Sends a request. Resends it after a redirect, or after renewing an expired session. */
   private Map<String, @Nullable Object> askInTerms(Question question) throws InterruptedException {
     Terms agreed = terms;
     try {
@@ -201,7 +201,7 @@ final class McpClient {
       move(moved.location());
       return exchange(question, agreed);
     }
-    renew(agreed, question.limit()); // The server has not done anything.
+    renew(agreed, question.limit()); // The server has not executed the request.
     return exchange(question, terms);
   }
 
@@ -228,7 +228,7 @@ final class McpClient {
     return new Exchange(requests, connectTimeout, agreed, question, lastId.incrementAndGet());
   }
 
-  /** Sends a request with what the agreed version wants to know of each. */
+  /** Sends a request with the headers and metadata that the negotiated version requires. */
   private ServerResponse begin(Exchange exchange, Question question, Terms agreed) {
     Map<String, Object> meta = new LinkedHashMap<>();
     HttpHeaders headers = agreed.headers();
@@ -254,20 +254,21 @@ final class McpClient {
     return exchange.begin(headers, params);
   }
 
-  // ------------------------------------------------------------------------------------ news
+  // --------------------------------------------------------------------------- notifications
 
-  /** Returns whether the server says when it has other tools. */
+  /** Returns whether the server sends notifications when its tool list changes. */
   boolean tellsOfTools() {
     return terms.tellsOfTools();
   }
 
   /**
-   * Listens until the server, or the connection, ends that.
+   * Reads change notifications until the stream ends.
    *
-   * @param changed is run when the server may have other tools than before this
-   * @param begun is given what ends it
-   * @return how long the server wishes to be left alone before the next time
-   * @throws RpcException when the server refuses: it does not tell of its tools after all
+   * @param changed runs when the tool list may have changed
+   * @param begun receives the action that closes the stream
+   * @return the reconnection delay that the server has requested
+   * @throws RpcException if the server refuses the stream; it then counts as sending no
+   *     notifications
    */
   Duration listen(Runnable changed, Consumer<Runnable> begun) throws InterruptedException {
     Terms agreed = terms;
@@ -297,7 +298,7 @@ final class McpClient {
             : requests.get(agreed.headers(), LONG);
     begun.accept(response::cancel);
     if (response.isWelcome()) {
-      changed.run(); // They may have changed before the server began to tell.
+      changed.run(); // The tools may have changed before the stream opened.
     }
     for (Map<?, ?> message = response.next(Question.news());
         message != null;

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arguments of a tool that headers of HTTP repeat (MCP 2026-07-28, "Custom Headers from Tool
+ * The tool arguments that are repeated in HTTP headers (MCP 2026-07-28, "Custom Headers from Tool
  * Parameters").
  *
- * @param paths the names that lead to an argument, by header
+ * @param paths the property path of each argument, by header
  */
 record MirroredArguments(Map<String, List<String>> paths) {
 
@@ -29,9 +29,9 @@ record MirroredArguments(Map<String, List<String>> paths) {
   private static final String ENCODED = "=?base64?";
 
   /**
-   * Finds them in the schema of a tool.
+   * Finds the {@code x-mcp-header} annotations in an input schema.
    *
-   * @throws IllegalArgumentException when it has some where they must not be
+   * @throws IllegalArgumentException if one is invalid or misplaced
    */
   static MirroredArguments of(Map<String, ?> schema) {
     Map<String, List<String>> paths = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -87,7 +87,7 @@ record MirroredArguments(Map<String, List<String>> paths) {
     return headers;
   }
 
-  /** Returns a text as a header can have it. */
+  /** Returns a string as a header value, in Base64 if necessary. */
   static String encoded(String text) {
     boolean looksEncoded = text.toLowerCase(Locale.ROOT).startsWith(ENCODED) && text.endsWith("?=");
     return PLAIN.matcher(text).matches() && !looksEncoded

@@ -10,14 +10,14 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server is asked.
+ * A request to an MCP server.
  *
- * @param headers that repeat arguments
- * @param progress takes the parameters of notifications of progress; null for nobody
- * @param limit of all that it takes to get the result
- * @param begun is given what ends the request when nobody wants the answer any more
- * @param memory for the answer
- * @param trace its place in a trace, or null
+ * @param headers the headers that repeat arguments
+ * @param progress receives the parameters of progress notifications; null for no progress
+ * @param limit the deadline for the result, including retries
+ * @param begun receives the action that cancels the request
+ * @param memory is charged for the response
+ * @param trace the trace context, or null
  */
 record Question(
     String method,
@@ -29,20 +29,20 @@ record Question(
     LongConsumer memory,
     @Nullable TraceContext trace) {
 
-  /** What messages may take that no caller waits for. */
+  /** The memory limit for a message that belongs to no call. */
   private static final long NEWS_MAX = Runtime.getRuntime().maxMemory() / 8;
 
-  /** Asks for the node itself. */
+  /** Creates a request of the node itself, which has no caller. */
   Question(String method, Map<String, ?> params, Duration timeout) {
     this(method, params, Map.of(), null, TimeLimit.of(timeout), _ -> {}, news(), null);
   }
 
-  /** Returns memory for a message that no caller waits for. */
+  /** Returns a memory budget for a message that belongs to no call. */
   static LongConsumer news() {
     return new ValueBound(NEWS_MAX);
   }
 
-  /** Returns the same question with one parameter more; without it for null. */
+  /** Returns a copy with a parameter set, or removed if the value is null. */
   Question with(String param, @Nullable Object value) {
     Map<String, Object> more = new LinkedHashMap<>(params);
     if (value == null) {

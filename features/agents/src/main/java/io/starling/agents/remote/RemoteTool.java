@@ -12,11 +12,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tool of a server as a procedure.
+ * An external server's tool, mapped to a procedure.
  *
- * @param name that the server knows it by
- * @param description of the procedure, as callees write it
- * @param positional the names of the arguments that may be given by their places
+ * @param name the tool's name on the server
+ * @param description the procedure's description, in the format that callees use
+ * @param positional the names of the arguments that may be passed by position
  */
 record RemoteTool(
     String name,
@@ -33,10 +33,10 @@ record RemoteTool(
           "openWorldHint", "open_world");
 
   /**
-   * Reads what a server tells of a tool.
+   * Parses an entry of {@code tools/list}.
    *
-   * @param server the name of the server here
-   * @throws IllegalArgumentException when it cannot be called
+   * @param server the server's configured name
+   * @throws IllegalArgumentException if the tool cannot be called
    */
   static RemoteTool of(Map<String, ?> told, String server, String prefix) {
     if (!(told.get("name") instanceof String name) || name.isEmpty()) {
@@ -55,7 +55,7 @@ record RemoteTool(
         MirroredArguments.of(schema));
   }
 
-  /** Returns a name as the end of a URI, which has no empty components, spaces or number signs. */
+  /** Converts a tool name to a URI suffix without empty components, whitespace or {@code #}. */
   private static String component(String name) {
     return name.replaceAll("[\\s#]", "_").replaceAll("^\\.|\\.$|\\.(?=\\.)", "_");
   }
@@ -93,9 +93,9 @@ record RemoteTool(
   }
 
   /**
-   * Returns the arguments that the server gets.
+   * Converts a call's arguments to the tool's named arguments.
    *
-   * @throws ServerFailure when more are given by their places than have one
+   * @throws ServerFailure if there are too many positional arguments
    */
   Map<String, @Nullable Object> arguments(
       List<@Nullable Object> args, Map<String, @Nullable Object> kwargs) {
@@ -113,14 +113,14 @@ record RemoteTool(
     return arguments;
   }
 
-  /** Binary values as MCP has them. */
+  /** Encodes a binary value in Base64, as MCP requires. */
   private static @Nullable Object plain(@Nullable Object value) {
     return value instanceof byte[] octets ? Base64.getEncoder().encodeToString(octets) : value;
   }
 
   /**
-   * Returns what a caller gets: structured content as keyword arguments if it is an object,
-   * otherwise each content as one argument.
+   * Converts a tool's result. Structured content that is an object becomes keyword arguments. Other
+   * content blocks become one argument each.
    */
   static CallOutcome outcome(Map<String, @Nullable Object> result) {
     List<@Nullable Object> args = new ArrayList<>();
@@ -135,7 +135,7 @@ record RemoteTool(
     if (result.get("content") instanceof List<?> contents) {
       for (Object each : contents) {
         Map<String, @Nullable Object> content = Untyped.dict(each);
-        // The text repeats what is structured, for models.
+        // Text blocks only repeat the structured content for models.
         if (isError || structured == null || !"text".equals(content.get("type"))) {
           args.add(value(content));
         }

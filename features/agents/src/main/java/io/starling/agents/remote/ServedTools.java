@@ -13,10 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The procedures that are tools of a server. Other nodes may have the same, so they are shared
- * registrations.
+ * Registers a server's tools as procedures. The registrations are shared, because other nodes may
+ * import the same tools.
  *
- * <p>Threads: {@link #take} belongs to one; the rest is safe for all.
+ * <p>Threads: {@link #take} is confined to one thread; the rest is safe for all.
  */
 final class ServedTools {
 
@@ -28,7 +28,6 @@ final class ServedTools {
   private final Map<Uri, String> refusals = new ConcurrentHashMap<>();
   private @Nullable ServingSession session;
 
-  /** Has none yet. */
   ServedTools(String server, ToolCalls calls) {
     this.server = server;
     this.calls = calls;
@@ -38,7 +37,7 @@ final class ServedTools {
     return registered.size();
   }
 
-  /** Registers what is new, and ends what is gone. */
+  /** Updates the registrations to match a tool list. */
   void take(ServingSession present, Map<Uri, RemoteTool> found) {
     if (present != session) {
       session = present;
@@ -67,7 +66,7 @@ final class ServedTools {
         .withAttributes(Map.of(Descriptions.OPTION, tool.description()));
   }
 
-  /** It is tried again with the next look; the reason is logged once. */
+  /** The next refresh retries the registration. The reason is logged once. */
   private void refused(Uri uri, String why) {
     registered.remove(uri);
     if (!why.equals(refusals.put(uri, why))) {

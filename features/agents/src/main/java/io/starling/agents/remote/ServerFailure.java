@@ -5,7 +5,7 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 
-/** A server has not answered with a result. */
+/** A request to an MCP server produced no result. */
 class ServerFailure extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -13,30 +13,26 @@ class ServerFailure extends RuntimeException {
   private final transient Uri error;
   private final String callerText;
 
-  /** The server has too much to do, and has done nothing. */
+  /** The server is overloaded, and has not executed the request. */
   static final class Busy extends ServerFailure {
 
     private static final long serialVersionUID = 1;
 
     private final Duration pause;
 
-    /**
-     * Makes one.
-     *
-     * @param pause how long the server wishes to be left alone; zero when it does not say
-     */
+    /** Creates a failure with the server's {@code Retry-After} delay. */
     Busy(String text, Duration pause) {
       super(WampUris.UNAVAILABLE, text);
       this.pause = pause;
     }
 
-    /** Returns how long the server wishes to be left alone; zero when it does not say. */
+    /** Returns the retry delay that the server has requested, or zero. */
     Duration pause() {
       return pause;
     }
   }
 
-  /** The server does not know who asks, and has done nothing. */
+  /** The server rejected the credentials, and has not executed the request. */
   static final class Unauthorized extends ServerFailure {
 
     private static final long serialVersionUID = 1;
@@ -47,10 +43,10 @@ class ServerFailure extends RuntimeException {
   }
 
   /**
-   * Makes one.
+   * Creates a failure.
    *
-   * @param error what a caller is told; {@code unavailable} only when the server has done nothing,
-   *     since another callee may be asked then
+   * @param error the caller's error URI; {@code unavailable} only if the request was not executed,
+   *     because the call may then go to another callee
    */
   ServerFailure(Uri error, String text) {
     this(error, text, text);
@@ -67,22 +63,20 @@ class ServerFailure extends RuntimeException {
     this.error = error;
   }
 
-  /** The server cannot be used now, and has done nothing. */
+  /** The server is unavailable, and has not executed the request. */
   static ServerFailure away(String text) {
     return new ServerFailure(WampUris.UNAVAILABLE, text);
   }
 
-  /** Nobody waits for the answer any more. */
   static ServerFailure cancelled() {
     return new ServerFailure(WampUris.CANCELED, "the call was cancelled");
   }
 
-  /** Returns whether the server has certainly done nothing. */
+  /** Returns whether the server has certainly not executed the request. */
   final boolean hasDoneNothing() {
     return WampUris.UNAVAILABLE.equals(error);
   }
 
-  /** Returns why, for people. */
   final String text() {
     return String.valueOf(getMessage());
   }

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests of HTTP to one server, with what proves who the node is.
+ * Sends HTTP requests to one MCP server, with the node's credentials.
  *
  * <p>Threads: safe for all.
  */
@@ -41,16 +41,16 @@ final class ServerRequests implements AutoCloseable {
   private final Upstreams upstreams;
   private volatile Address address;
 
-  /** End what somebody waits for, when the node stops. */
+  /** The cancel actions of pending requests and pauses, which run when the node stops. */
   private final Set<Runnable> ends = ConcurrentHashMap.newKeySet();
 
   private volatile boolean isClosed;
 
   /**
-   * Makes them without connections.
+   * Opens no connection yet.
    *
-   * @param loops gives those that connections live on
-   * @param sizeMax of a message
+   * @param loops supplies the event loops for connections
+   * @param sizeMax the maximum message size, in bytes
    */
   ServerRequests(
       Supplier<ToolServerSettings> settings,
@@ -79,7 +79,6 @@ final class ServerRequests implements AutoCloseable {
     address = Address.of(settings.get().url());
   }
 
-  /** Sends a message. */
   ServerResponse post(HttpHeaders headers, Map<String, ?> message, Duration timeout) {
     headers.set(HttpHeaderNames.CONTENT_TYPE, "application/json");
     headers.set(HttpHeaderNames.ACCEPT, "application/json, text/event-stream");
@@ -87,7 +86,7 @@ final class ServerRequests implements AutoCloseable {
     return send(HttpMethod.POST, headers, body, timeout);
   }
 
-  /** Asks for a stream of events. */
+  /** Opens an event stream. */
   ServerResponse get(HttpHeaders headers, Duration timeout) {
     headers.set(HttpHeaderNames.ACCEPT, "text/event-stream");
     return send(HttpMethod.GET, headers, NOTHING, timeout);
@@ -131,10 +130,10 @@ final class ServerRequests implements AutoCloseable {
   }
 
   /**
-   * Waits before the server is asked again.
+   * Waits before a retry.
    *
-   * @param begun is given what ends that
-   * @throws ServerFailure when it was ended, as the node does when it stops
+   * @param begun receives the action that cancels the wait
+   * @throws ServerFailure if the wait is cancelled, for example because the node stops
    */
   void pause(Duration time, Consumer<Runnable> begun) {
     CompletableFuture<@Nullable Void> waiting =
@@ -160,7 +159,7 @@ final class ServerRequests implements AutoCloseable {
     return coming;
   }
 
-  /** Returns a secret as its file has it now: others change it while the node runs. */
+  /** Rereads a secret's file, which can be rotated while the node runs. */
   private static Secret present(Secret secret) {
     return secret.file() == null
         ? secret

@@ -34,9 +34,9 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to one HTTP request: messages of JSON-RPC, alone or in a stream of events.
+ * The response to one HTTP request: a JSON-RPC message, or an event stream of them.
  *
- * <p>Threads: one waits for messages; {@link #cancel} is for any.
+ * <p>Threads: one thread waits for messages; any thread may call {@link #cancel}.
  */
 final class ServerResponse implements AnswerReader {
 
@@ -54,10 +54,10 @@ final class ServerResponse implements AnswerReader {
 
   private static final CompletableFuture<?> TAKEN = CompletableFuture.completedFuture(null);
 
-  /** Follows the last part; none of the others is empty. */
+  /** Marks the end of the body. No other part is empty. */
   private static final Part END = new Part(new byte[0], TAKEN);
 
-  /** The first status of HTTP that is none of success. */
+  /** The lowest HTTP status that is not a success. */
   private static final int FIRST_OF_OTHERS = 300;
 
   private final BlockingQueue<Part> parts = new LinkedBlockingQueue<>();
@@ -74,10 +74,10 @@ final class ServerResponse implements AnswerReader {
   private int status = 200;
 
   /**
-   * Makes one.
+   * Creates the reader of a response.
    *
-   * @param sizeMax of a message
-   * @param credentials removes what the server quotes of the request's secrets
+   * @param sizeMax the maximum message size, in bytes
+   * @param credentials masks the request's secrets if the server quotes them
    * @param loop the event loop of the request
    */
   ServerResponse(Address address, int sizeMax, SecretMask credentials, Executor loop) {
@@ -94,7 +94,7 @@ final class ServerResponse implements AnswerReader {
         "the response is longer than limits.message-size: " + sizeMax + " bytes");
   }
 
-  /** There is no memory for an answer. The server may have done what it was asked for. */
+  /** There is no memory for the response. The server may have executed the request. */
   static ServerFailure tooLarge(ValueMemory.Refusal full) {
     return tooLarge(full.text());
   }
@@ -103,7 +103,7 @@ final class ServerResponse implements AnswerReader {
     return new ServerFailure(WampUris.PAYLOAD_SIZE_EXCEEDED, "the server's answer: " + why);
   }
 
-  /** Takes the answer that is to come. */
+  /** Attaches the pending HTTP response, and returns this. */
   ServerResponse of(CompletableFuture<Upstreams.Response> coming) {
     answer = coming;
     CompletableFuture<?> _ =
@@ -140,9 +140,9 @@ final class ServerResponse implements AnswerReader {
     return taken;
   }
 
-  // -------------------------------------------------------------------------------- who waits
+  // ----------------------------------------------------------------------- the waiting thread
 
-  /** Gives up: the server sees the connection end. */
+  /** Cancels the request, which closes the connection. */
   void cancel() {
     answer.cancel(false);
   }
@@ -150,9 +150,9 @@ final class ServerResponse implements AnswerReader {
   /**
    * Waits for the next message.
    *
-   * @param memory for what is in it
-   * @return null when nothing more comes
-   * @throws ServerFailure when the server cannot be reached, or has sent something else
+   * @param memory is charged for the message
+   * @return null at the end of the response
+   * @throws ServerFailure if the server is unreachable, or its response is invalid
    */
   @Nullable Map<?, ?> next(LongConsumer memory) throws InterruptedException {
     while (true) {
@@ -209,7 +209,7 @@ final class ServerResponse implements AnswerReader {
     gathered.writeBytes(bytes);
   }
 
-  /** Returns the id of the last event; empty when the server does not keep them. */
+  /** Returns the last event id; empty if the server does not support resumption. */
   String lastEvent() {
     return events.lastId();
   }
@@ -244,10 +244,10 @@ final class ServerResponse implements AnswerReader {
     return (Map<?, ?>) Objects.requireNonNull(credentials.hideIn(message));
   }
 
-  /** Returns the message when the answer was no stream of events; else null. */
+  /** Returns the message of a complete body, or null for an event stream. */
   private @Nullable Map<?, ?> whole(LongConsumer memory) {
     if (isBrokenStream()) {
-      return null; // As one that has ended: the rest can be asked for.
+      return null; // Treated as ended, because the stream can be resumed.
     }
     Upstreams.Response response = response();
     gather(response.body());
@@ -266,12 +266,12 @@ final class ServerResponse implements AnswerReader {
         && AnswerReader.isEvents(headers());
   }
 
-  /** Returns the status of HTTP of the last message. */
+  /** Returns the HTTP status of the last message. */
   int status() {
     return status;
   }
 
-  /** Waits for the whole answer. */
+  /** Waits for the complete response. */
   Upstreams.Response response() {
     return joined(answer);
   }
@@ -286,12 +286,12 @@ final class ServerResponse implements AnswerReader {
     }
   }
 
-  /** Waits for the beginning of the answer. */
+  /** Waits for the response headers. */
   HttpHeaders headers() {
     return joined(begun).headers;
   }
 
-  /** Waits for the beginning of the answer, and tells whether it is one of success. */
+  /** Waits for the response headers, and returns whether the status is a success. */
   boolean isWelcome() {
     return joined(begun).status < FIRST_OF_OTHERS;
   }

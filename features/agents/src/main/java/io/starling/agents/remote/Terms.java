@@ -6,28 +6,28 @@ import io.starling.agents.rpc.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was agreed with a server.
+ * The result of negotiating with a server.
  *
- * @param version empty as long as there is none
- * @param session null when there is none
- * @param tellsOfTools whether the server says when it has other tools
+ * @param version empty before negotiation
+ * @param session the session id, or null
+ * @param tellsOfTools whether the server sends notifications when its tool list changes
  */
 record Terms(String version, @Nullable String session, boolean tellsOfTools) {
 
   /** The header that names the session of a request. */
   static final String SESSION = "Mcp-Session-Id";
 
-  /** Those that are tried first. */
+  /** The stateless terms, which are tried first. */
   static final Terms FIRST = new Terms(Versions.STATELESS, null, false);
 
-  /** Those of the request that begins a session. */
+  /** The terms of the {@code initialize} request. */
   static final Terms NONE = new Terms("", null, false);
 
   boolean isStateless() {
     return version.equals(Versions.STATELESS);
   }
 
-  /** Returns the headers of a request in these terms. */
+  /** Returns the version and session headers for a request. */
   HttpHeaders headers() {
     HttpHeaders headers = new DefaultHttpHeaders();
     if (!version.isEmpty()) {

@@ -4,32 +4,32 @@ import io.starling.wamp.message.WampUris;
 import java.time.Duration;
 
 /**
- * How long something may take in all, however many requests it needs.
+ * A deadline for an operation that may need several requests.
  *
- * @param end by the clock of {@link System#nanoTime}
+ * @param end the deadline, in {@link System#nanoTime}
  */
 record TimeLimit(long end) {
 
-  /** Begins now. */
+  /** Returns the deadline that is {@code time} from now. */
   static TimeLimit of(Duration time) {
     return new TimeLimit(System.nanoTime() + time.toNanos());
   }
 
-  /** Returns what is left of it; zero when it is over. */
+  /** Returns the remaining time; zero after the deadline. */
   Duration left() {
     return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
   }
 
-  /** Returns the shorter of a time and what is left. */
+  /** Caps a duration at the remaining time. */
   Duration atMost(Duration time) {
     Duration left = left();
     return left.compareTo(time) < 0 ? left : time;
   }
 
   /**
-   * Returns the pause that a server wants, if it ends in time.
+   * Checks that a retry delay ends before the deadline, and returns it.
    *
-   * @throws ServerFailure when it is over too late
+   * @throws ServerFailure if it does not
    */
   Duration allow(Duration pause) {
     if (pause.compareTo(left()) >= 0) {

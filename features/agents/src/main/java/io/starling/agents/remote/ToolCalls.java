@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls the tools of a server for the callers of their procedures.
+ * Forwards WAMP calls to a server's tools.
  *
- * <p>Threads: safe for all; each call has one of its own.
+ * <p>Threads: safe for all; each call runs on its own virtual thread.
  */
 final class ToolCalls {
 
@@ -35,9 +35,9 @@ final class ToolCalls {
   private final LongAdder errors = new LongAdder();
 
   /**
-   * Has none yet.
+   * Creates the forwarder for one server.
    *
-   * @param outdated is run when the server has other tools than are known
+   * @param outdated runs when the cached tool list turns out to be stale
    */
   ToolCalls(
       String server,
@@ -53,12 +53,12 @@ final class ToolCalls {
     this.places = new Semaphore(settings.calls());
   }
 
-  /** Returns how many there were. */
+  /** Returns the number of calls so far. */
   long count() {
     return calls.sum();
   }
 
-  /** Returns how many of them have failed. */
+  /** Returns the number of failed calls. */
   long errors() {
     return errors.sum();
   }
@@ -122,10 +122,10 @@ final class ToolCalls {
   }
 
   /**
-   * Asks the server to do what a tool does. When it wants other headers than those of the schema
-   * that is known, it has done nothing: its tools are listed again, and the call is repeated.
+   * Calls a tool. A header mismatch means that the cached schema is stale and the tool has not run,
+   * so the tools are listed again and the call is retried.
    *
-   * @param question makes the call of a tool
+   * @param question builds the request for a tool
    */
   Map<String, @Nullable Object> ask(RemoteTool tool, Function<RemoteTool, Question> question)
       throws InterruptedException {
@@ -158,7 +158,7 @@ final class ToolCalls {
         call.trace());
   }
 
-  /** Returns what a caller is told of progress: all but what it is known by. */
+  /** Returns the progress parameters for the caller, without MCP's token and metadata. */
   private static Map<String, @Nullable Object> told(Map<String, ?> said) {
     Map<String, @Nullable Object> told = new HashMap<>(said);
     told.remove("progressToken");

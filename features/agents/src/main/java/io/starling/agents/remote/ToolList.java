@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads which tools a server has.
+ * Fetches a server's tool list.
  *
  * <p>Threads: safe for all; waits for the server.
  */
@@ -33,10 +33,10 @@ final class ToolList {
   }
 
   /**
-   * Returns the tools by their procedures.
+   * Returns the tools by procedure URI.
    *
-   * @param limit of all parts: there may be no end
-   * @throws ServerFailure when the server does not tell them, has too many, or its list never ends
+   * @param limit the deadline for all pages, because the list may be endless
+   * @throws ServerFailure if the server returns no list, too many tools, or an endless list
    */
   Map<Uri, RemoteTool> read(TimeLimit limit) throws InterruptedException {
     Map<Uri, RemoteTool> found = new LinkedHashMap<>();
@@ -73,7 +73,7 @@ final class ToolList {
 
   private void add(Map<Uri, RemoteTool> found, Map<String, @Nullable Object> told) {
     if (Untyped.dict(told.get("_meta")).containsKey(RpcMessage.ORIGIN)) {
-      return; // Two nodes that have each other's tools would otherwise have ever more.
+      return; // Otherwise two nodes that import each other would add tools endlessly.
     }
     String prefix = settings.prefix() == null ? "mcp." + server + "." : settings.prefix();
     try {

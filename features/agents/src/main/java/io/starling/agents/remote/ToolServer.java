@@ -23,18 +23,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the tools of one server as procedures of a realm: joins it, asks for the tools, registers
- * them, and looks again when there is news.
+ * Keeps one server's tools registered in a realm. It joins the realm, lists and registers the
+ * tools, and refreshes them after a change notification.
  *
- * <p>While the server is away its procedures stay, and calls tell so: it is often back soon.
+ * <p>While the server is unreachable, its procedures stay registered and calls fail, because
+ * outages are often short.
  *
- * <p>Threads: {@link #run} keeps one busy; the rest is safe for all.
+ * <p>Threads: {@link #run} blocks its thread; the rest is safe for all.
  */
 final class ToolServer implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ToolServer.class);
 
-  /** The problem of a server that has not been tried. */
+  /** The problem reported before the first connection attempt. */
   static final String NOT_YET = "not connected yet";
 
   private static final Duration PAUSE_MIN = Duration.ofMillis(200);
@@ -49,10 +50,10 @@ final class ToolServer implements Runnable {
   private final ServedTools tools;
   private final CountDownLatch stopped = new CountDownLatch(1);
 
-  /** Has a permit for each reason to look again before it is time to. */
+  /** Each permit requests an early refresh. */
   private final Semaphore news = new Semaphore(0);
 
-  /** What the server has told last. */
+  /** The most recent tool list. */
   private Map<Uri, RemoteTool> known = Map.of();
 
   private @Nullable ServingSession session;
@@ -60,19 +61,19 @@ final class ToolServer implements Runnable {
   private volatile @Nullable String problem = NOT_YET;
   private boolean isConnected;
 
-  /** How long the server wishes to be left alone. */
+  /** The retry delay that the server has requested. */
   private Duration wish = Duration.ZERO;
 
-  /** Between streams of news. */
+  /** The backoff for reopening the notification stream. */
   private final Backoff.Retries streams = pauses();
 
   private volatile boolean isListening;
   private volatile long deafUntil = System.nanoTime();
 
   /**
-   * Makes one.
+   * Creates an importer that is not yet running.
    *
-   * @param realm joins it; what it is given is run when that has ended
+   * @param realm joins the realm; its argument runs when that session ends
    */
   ToolServer(
       String name,
@@ -110,7 +111,7 @@ final class ToolServer implements Runnable {
     try {
       while (!stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
         wish = Duration.ZERO;
-        news.drainPermits(); // This look sees what has happened so far.
+        news.drainPermits(); // This refresh covers all earlier requests.
         if (looks.attempt(() -> isReached.set(look())) && isReached.get()) {
           long looked = System.nanoTime();
           boolean isTold = news.tryAcquire(rest(looked), TimeUnit.NANOSECONDS);
@@ -129,7 +130,7 @@ final class ToolServer implements Runnable {
     return Backoff.doubling(PAUSE_MIN, PAUSE_MAX).start(new Random());
   }
 
-  /** Returns how long there is nothing to ask for without news. */
+  /** Returns the nanoseconds until the next refresh, unless a notification arrives. */
   private long rest(long now) {
     long refresh = settings.refresh().toNanos();
     return client.tellsOfTools() && !isListening
@@ -137,16 +138,16 @@ final class ToolServer implements Runnable {
         : refresh;
   }
 
-  /** Does not come back any more; calls that are open go on. */
+  /** Stops refreshing. Open calls continue. */
   void stop() {
     stopped.countDown();
     deafen.run();
     news.release();
   }
 
-  // ------------------------------------------------------------------------------- one look
+  // -------------------------------------------------------------------------------- refresh
 
-  /** Looks what tools there are; whether that was possible. */
+  /** Refreshes the tool list, and returns whether that succeeded. */
   private boolean look() throws InterruptedException {
     try {
       ServingSession present = join();
@@ -165,7 +166,7 @@ final class ToolServer implements Runnable {
       isConnected = false;
       failed(String.valueOf(away.getMessage()));
       return false;
-    } catch (RuntimeException unfit) { // Of what a foreign server may say, not all is foreseen.
+    } catch (RuntimeException unfit) { // An external server can send anything.
       LOG.atWarn()
           .setCause(unfit)
           .addKeyValue("server", name)
@@ -207,12 +208,12 @@ final class ToolServer implements Runnable {
             "the realm " + settings.realm() + " cannot be joined: " + FailureText.of(why));
       }
       session = present;
-      tools.take(present, known); // The server may be away, or busy.
+      tools.take(present, known); // The server may be unreachable or busy.
     }
     return present;
   }
 
-  // ----------------------------------------------------------------------------------- news
+  // -------------------------------------------------------------------------- notifications
 
   private void listen() {
     if (client.tellsOfTools() && !isListening && System.nanoTime() - deafUntil >= 0) {
@@ -229,9 +230,9 @@ final class ToolServer implements Runnable {
     } catch (ServerFailure.Busy busy) {
       pause = busy.pause();
     } catch (ServerFailure broken) {
-      // The next look tells whether the server is still there.
+      // The next refresh shows whether the server is reachable.
     } catch (RpcException refused) {
-      // It has no such stream after all: what there is to know is asked for from time to time.
+      // The server has no notification stream, so only the periodic refresh remains.
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();
     }

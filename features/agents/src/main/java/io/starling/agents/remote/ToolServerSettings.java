@@ -64,7 +64,7 @@ public record ToolServerSettings(
                     + " does not use the server.")
         int tools) {
 
-  /** Refuses what is no address. */
+  /** Validates the URL. */
   public ToolServerSettings {
     headers = Map.copyOf(headers);
     try {

@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
 public final class ToolServers implements AutoCloseable {
 
   /**
-   * What they work with.
+   * The dependencies of the MCP clients.
    *
-   * @param connector connects them to the router
-   * @param loops gives the event loops that their connections live on
-   * @param origin of clients that need no proof of who they are
-   * @param messageMax the longest message of a server, in bytes
-   * @param values the memory for what is in calls and answers
-   * @param version of this software
+   * @param connector opens sessions on the router
+   * @param loops supplies the event loops for connections
+   * @param origin the origin of clients that need no authentication
+   * @param messageMax the maximum size of a server's message, in bytes
+   * @param values the memory for call arguments and results
+   * @param version the Starling version
    */
   public record Surroundings(
       ActingSession.Connector connector,
@@ -46,16 +46,16 @@ public final class ToolServers implements AutoCloseable {
       String version) {}
 
   /**
-   * How a server is.
+   * A server's status.
    *
-   * @param problem why its tools cannot be called; null when they can
-   * @param tools how many are procedures
-   * @param calls so far
-   * @param errors of these
+   * @param problem why its tools cannot be called; null if they can
+   * @param tools the number of registered tools
+   * @param calls the calls so far
+   * @param errors the failed calls
    */
   public record State(String server, @Nullable String problem, int tools, long calls, long errors) {
 
-    /** Returns whether it was tried in vain. */
+    /** Returns whether the last attempt to use the server failed. */
     public boolean isAway() {
       return problem != null && !problem.equals(ToolServer.NOT_YET);
     }
@@ -66,9 +66,9 @@ public final class ToolServers implements AutoCloseable {
   private final List<Server> servers = new ArrayList<>();
 
   /**
-   * Makes them; {@link #start} follows.
+   * Creates the clients, which connect after {@link #start}.
    *
-   * @throws IllegalArgumentException when a file with authorities has none
+   * @throws IllegalArgumentException if a CA file contains no certificate
    */
   public ToolServers(
       Surroundings surroundings, Supplier<Map<String, ToolServerSettings>> settings) {
@@ -105,12 +105,11 @@ public final class ToolServers implements AutoCloseable {
     return new Server(name, server, requests);
   }
 
-  /** Begins to ask the servers; the realms may come later. */
+  /** Starts connecting to the servers. Their realms need not exist yet. */
   public void start() {
     servers.forEach(each -> Thread.startVirtualThread(each.server));
   }
 
-  /** Returns how each server is. */
   public List<State> states() {
     return servers.stream()
         .map(
@@ -126,7 +125,7 @@ public final class ToolServers implements AutoCloseable {
         .toList();
   }
 
-  /** Takes up no more; calls that are open are answered. */
+  /** Stops refreshing the tool lists. Open calls are still answered. */
   public void stop() {
     servers.forEach(each -> each.server.stop());
   }

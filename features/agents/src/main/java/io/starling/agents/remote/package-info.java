@@ -1,9 +1,9 @@
 /**
- * Tools of MCP servers elsewhere as procedures of realms.
+ * Imports the tools of external MCP servers as procedures.
  *
  * <p>Start here: {@link io.starling.agents.remote.ToolServers}.
  *
- * <p>Threads: each server has a virtual thread of its own, and so has each call.
+ * <p>Threads: each server and each call has its own virtual thread.
  */
 @org.jspecify.annotations.NullMarked
 package io.starling.agents.remote;

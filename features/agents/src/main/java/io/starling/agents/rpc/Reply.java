@@ -17,14 +17,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to answer a request: with one JSON text, or with events when something is to be told
- * before the answer.
+ * The HTTP response to a request: one JSON body, or server-sent events if notifications precede the
+ * result.
  *
  * <p>Threads: safe for all.
  */
 public final class Reply {
 
-  /** How many octets wait at most for a client that does not read. */
+  /** The maximum bytes queued for a client that does not read. */
   private static final long WAITING_MAX = 4 << 20;
 
   private static final String EXPOSED = "mcp-session-id, www-authenticate";
@@ -34,7 +34,7 @@ public final class Reply {
   private final boolean takesEvents;
   private @Nullable SentEvents events;
 
-  /** Makes it, while the exchange is being handled. */
+  /** Must be called while the exchange's handler is running. */
   public Reply(HttpExchange exchange) {
     this.exchange = exchange;
     String accepted = exchange.headers().get(HttpHeaderNames.ACCEPT, "");
@@ -43,17 +43,16 @@ public final class Reply {
     Cors.addTo(headers, exchange.headers());
   }
 
-  /** Adds a header to the answer. */
   public void header(String name, String value) {
     headers.set(name, value);
   }
 
-  /** Returns whether the client reads events. */
+  /** Returns whether the client accepts {@code text/event-stream}. */
   public boolean takesEvents() {
     return takesEvents;
   }
 
-  /** Begins to answer with events. */
+  /** Returns the event stream, which the first call starts. */
   public synchronized SentEvents events() {
     SentEvents present = events;
     if (present == null) {
@@ -63,14 +62,14 @@ public final class Reply {
     return present;
   }
 
-  /** Tells something before the answer, to a client that reads events. */
+  /** Sends a message before the response. It is dropped if the client accepts no events. */
   public synchronized void tell(Map<String, ?> message) {
     if (takesEvents) {
       events().send(null, Json.write(message));
     }
   }
 
-  /** Answers. */
+  /** Sends the final message. The status is ignored if the event stream has started. */
   public synchronized void finish(int status, Map<String, ?> message) {
     SentEvents present = events;
     if (present == null) {
@@ -94,13 +93,13 @@ public final class Reply {
     }
   }
 
-  /** Answers to who is not let in. */
+  /** Rejects the request with an HTTP error instead of a JSON-RPC error. */
   public void refuse(ApiError error) {
     error.answer().headers().forEach((name, values) -> headers.set(name, values));
     respond(error.status(), bytes(error.answer().value()));
   }
 
-  /** Answers that all is well, and nothing is to be said. */
+  /** Responds with a success status and no body. */
   public void accept(HttpResponseStatus status) {
     respond(status.code(), new byte[0]);
   }

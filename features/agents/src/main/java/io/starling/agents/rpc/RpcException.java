@@ -3,39 +3,35 @@ package io.starling.agents.rpc;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A request cannot be answered with a result: an error of JSON-RPC. */
+/** A JSON-RPC error, with the HTTP status of its response. */
 public final class RpcException extends RuntimeException {
 
-  /** What was sent is no JSON. */
+  /** The body is not valid JSON. */
   public static final int PARSE_ERROR = -32700;
 
-  /** What was sent is no request. */
+  /** The message is not a valid request. */
   public static final int INVALID_REQUEST = -32600;
 
-  /** There is no such method. */
   public static final int METHOD_NOT_FOUND = -32601;
 
-  /** The parameters are wrong. */
   public static final int INVALID_PARAMS = -32602;
 
-  /** The server has failed. */
   public static final int INTERNAL_ERROR = -32603;
 
-  /** There is no such resource, in versions of the protocol that have a code for it. */
+  /** Resource not found. Only the MCP versions with sessions use this code. */
   public static final int NO_RESOURCE = -32002;
 
-  /** Headers contradict the request. */
+  /** An HTTP header does not match the body. */
   public static final int HEADER_MISMATCH = -32020;
 
-  /** The client cannot do what is needed. */
+  /** The client lacks a required capability. */
   public static final int MISSING_CAPABILITY = -32021;
 
-  /** The version of the protocol is not spoken here. */
   public static final int UNSUPPORTED_VERSION = -32022;
 
   private static final long serialVersionUID = 1;
 
-  /** Of what it says, which may repeat a part of the request. */
+  /** The maximum length of the message, which may quote the request. */
   private static final int TEXT_MAX = 4_000;
 
   private final int code;
@@ -43,10 +39,10 @@ public final class RpcException extends RuntimeException {
   private final transient @Nullable Map<String, ?> data;
 
   /**
-   * Makes one.
+   * Creates an error without a stack trace.
    *
-   * @param status of HTTP
-   * @param data for programs, or null
+   * @param status the HTTP status
+   * @param data machine-readable details, or null
    */
   public RpcException(int code, int status, String text, @Nullable Map<String, ?> data) {
     super(
@@ -56,32 +52,31 @@ public final class RpcException extends RuntimeException {
     this.data = data;
   }
 
-  /** The parameters are wrong, which the protocol tells in an answer that is none of HTTP. */
+  /** Returns an "invalid params" error, which MCP sends with HTTP status 200. */
   public static RpcException invalid(String text) {
     return new RpcException(INVALID_PARAMS, 200, text, null);
   }
 
-  /** The request is malformed. */
+  /** Returns an error with HTTP status 400. */
   public static RpcException malformed(int code, String text) {
     return new RpcException(code, 400, text, null);
   }
 
-  /** There is no such method. */
   public static RpcException noMethod(String method) {
     return new RpcException(METHOD_NOT_FOUND, 404, "Method not found: " + method, null);
   }
 
-  /** Returns what kind of error it is. */
+  /** Returns the JSON-RPC error code. */
   public int code() {
     return code;
   }
 
-  /** Returns the status of HTTP. */
+  /** Returns the HTTP status. */
   public int status() {
     return status;
   }
 
-  /** Returns the member {@code error} of the answer. */
+  /** Returns the response's {@code error} member. */
   public Map<String, ?> error() {
     String text = String.valueOf(getMessage());
     return data == null

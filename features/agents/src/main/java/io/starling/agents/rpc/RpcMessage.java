@@ -9,12 +9,12 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client sends: a request, a notification, or the response to a request of the server.
+ * A client's JSON-RPC message: a request, a notification, or a response to the server's request.
  *
- * @param id a text or a number; null for a notification
+ * @param id a string or a number; null for a notification
  * @param method null for a response
- * @param params empty when there are none
- * @param result of a response; what is in it when it is an error, null
+ * @param params empty if there are none
+ * @param result a response's result; null for an error
  */
 public record RpcMessage(
     @Nullable Object id,
@@ -22,19 +22,19 @@ public record RpcMessage(
     Map<String, @Nullable Object> params,
     @Nullable Map<String, @Nullable Object> result) {
 
-  /** By what agents, and other nodes, see that a tool comes from another server in turn. */
+  /** The {@code _meta} key that marks a tool as imported from another server. */
   public static final String ORIGIN = "starling/server";
 
   private static final String VERSION = "2.0";
 
-  /** Of what clients know requests by, which is kept while they run, and told with each event. */
+  /** Limits request ids and progress tokens, which are held in memory and repeated in events. */
   private static final int TOKEN_MAX = 256;
 
   /**
-   * Reads one.
+   * Parses a message.
    *
-   * @param memory for what is in it
-   * @throws RpcException when it is none
+   * @param memory is charged for the parsed values
+   * @throws RpcException if the text is not a valid JSON-RPC message
    */
   public static RpcMessage read(String text, LongConsumer memory) {
     Object value;
@@ -78,11 +78,10 @@ public record RpcMessage(
   }
 
   /**
-   * Returns what a client wants to know the progress of a request by; null when it does not want
-   * to.
+   * Returns a request's progress token, or null if the client wants no progress.
    *
-   * @param meta of the request
-   * @throws RpcException when it is too long
+   * @param meta the request's {@code _meta}
+   * @throws RpcException if the token is too long, or is not a string or number
    */
   public static @Nullable Object progressToken(Map<String, ?> meta) {
     Object token = meta.get("progressToken");
@@ -93,7 +92,7 @@ public record RpcMessage(
     return token;
   }
 
-  /** Returns a parameter that is a text. */
+  /** Returns a required string parameter. */
   public static String text(Map<String, ?> params, String name) {
     if (params.get(name) instanceof String text) {
       return text;
@@ -101,7 +100,6 @@ public record RpcMessage(
     throw RpcException.invalid(name + ": expected a string");
   }
 
-  /** Returns a response. */
   public static Map<String, Object> response(Object id, Map<String, ?> result) {
     Map<String, Object> message = new LinkedHashMap<>();
     message.put("jsonrpc", VERSION);
@@ -110,10 +108,7 @@ public record RpcMessage(
     return message;
   }
 
-  /**
-   * Returns a response that is an error; without an id when the request had none that could be
-   * read.
-   */
+  /** Returns an error response. The id is null if the request had no readable id. */
   public static Map<String, Object> error(@Nullable Object id, RpcException error) {
     Map<String, Object> message = new LinkedHashMap<>();
     message.put("jsonrpc", VERSION);
@@ -124,7 +119,6 @@ public record RpcMessage(
     return message;
   }
 
-  /** Returns a notification. */
   public static Map<String, Object> notification(String method, Map<String, ?> params) {
     Map<String, Object> message = new LinkedHashMap<>();
     message.put("jsonrpc", VERSION);
@@ -133,7 +127,6 @@ public record RpcMessage(
     return message;
   }
 
-  /** Returns a request of the server. */
   public static Map<String, Object> request(Object id, String method, Map<String, ?> params) {
     Map<String, Object> message = notification(method, params);
     message.put("id", id);

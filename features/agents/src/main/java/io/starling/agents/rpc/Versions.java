@@ -3,17 +3,16 @@ package io.starling.agents.rpc;
 import java.util.List;
 import java.util.Map;
 
-/** The versions of the protocol, and how a node names itself in them. */
+/** The supported MCP versions, and the node's name in MCP. */
 public final class Versions {
 
-  /** The one in which each request stands alone. */
+  /** The version without sessions. */
   public static final String STATELESS = "2026-07-28";
 
-  /** Those that have sessions, the latest first. */
+  /** The versions with sessions, newest first. */
   public static final List<String> WITH_SESSIONS =
       List.of("2025-11-25", "2025-06-18", "2025-03-26");
 
-  /** All of them. */
   public static final List<String> ALL =
       List.of(STATELESS, "2025-11-25", "2025-06-18", "2025-03-26");
 
@@ -22,7 +21,7 @@ public final class Versions {
 
   private Versions() {}
 
-  /** Returns how a node names itself. */
+  /** Returns the node's {@code serverInfo}, which is also its {@code clientInfo}. */
   public static Map<String, ?> server(String version) {
     return Map.of("name", "starling", "title", "Starling", "version", version);
   }
