@@ -84,7 +84,8 @@ public final class Dealer {
 
   /**
    * Applies another node's added and removed callees to the table that a realm's dealers share;
-   * from any thread. If two nodes have conflicting registrations, the newer one ends.
+   * from any thread. If two registrations conflict, the older one wins, unless only the newer one
+   * is connected or has {@code force_reregister}.
    *
    * @param siblings the realm's dealers by loop
    */

@@ -9,7 +9,7 @@ import io.starling.router.port.Route.Offering;
 import io.starling.wamp.message.Feature;
 import java.util.Set;
 
-/** A callee whose session is on another node. Immutable, but for its load. */
+/** A callee whose session is on another node. */
 final class RemoteCallee extends Callee {
 
   /** The attribute that marks the route of a detached callee. */

@@ -478,7 +478,7 @@ public final class RetainedEvents {
   }
 
   /**
-   * Returns each topic's latest event that passes the filter, in the order of their positions.
+   * Returns each topic's latest event that passes the filter, sorted by stamp.
    *
    * @param match the match policy
    * @param uri the topic or pattern
