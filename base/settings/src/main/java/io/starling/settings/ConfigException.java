@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The configuration cannot be used: an operator's mistake. The message has one line for each
- * problem; the command prints it and ends with exit code 2.
+ * An operator's error in the configuration. The message has one line per problem; the command
+ * prints it and exits with code 2.
  */
 public final class ConfigException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -18,12 +18,12 @@ public final class ConfigException extends RuntimeException {
     this.problems = List.copyOf(problems);
   }
 
-  /** Returns a value that a record refuses; {@code key} is relative to this record. */
+  /** Returns the error for a value that a record refuses; {@code key} is relative to the record. */
   public static ConfigException of(String key, String message) {
     return new ConfigException(List.of(new ConfigProblem(null, key, message)));
   }
 
-  /** Returns what is wrong, in the order of the file. */
+  /** Returns the problems in file order. */
   public List<ConfigProblem> problems() {
     return problems;
   }

@@ -13,7 +13,9 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 public @interface DocumentKeys {
 
-  /** What an unknown key is. New kinds use the default; the others keep released files loading. */
+  /**
+   * How unknown keys are treated. New kinds use the default; the rest keep released files loading.
+   */
   enum Unknown {
     /** An error. */
     ERROR,
@@ -21,11 +23,11 @@ public @interface DocumentKeys {
     MISTAKE,
     /** A warning, unless it looks like a misspelling. */
     WARNING,
-    /** The author's own. A misspelling causes a warning. */
+    /** Accepted as the author's own key. A misspelling causes a warning. */
     ALLOWED
   }
 
-  /** What an unknown key is. */
+  /** How unknown keys are treated. */
   Unknown unknown() default Unknown.ERROR;
 
   /** Keys that are accepted and have no meaning. */

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keys in the document of a realm that need a value. Whoever writes one begins to say whom they let
- * in; if the value is missing, as when a template had none, the default would let in more. {@code
- * null} is a value: somebody wants the default.
+ * The keys of a realm document that must not be blank. They restrict access, so the default would
+ * allow more than intended if, for example, a template left the value out. An explicit {@code null}
+ * selects the default.
  */
 public final class EmptyKey {
 
@@ -15,7 +15,7 @@ public final class EmptyKey {
   private static final String FLAG = "true or false";
   private static final String MATCH = "exact, prefix or wildcard";
 
-  /** What can be written: by the section, which is empty for the realm itself, and the key. */
+  /** The expected values, by section (empty for the realm itself) and key. */
   private static final Map<String, Map<String, String>> VALUES =
       Map.of(
           "",
@@ -24,7 +24,7 @@ public final class EmptyKey {
               FLAG,
               "authmethods",
               "methods such as [wampcra]",
-              "enabled", // Of a user who has a file of their own.
+              "enabled", // In a user's own file.
               FLAG,
               "prototype_uri",
               "the URI of a prototype",
@@ -53,9 +53,9 @@ public final class EmptyKey {
   }
 
   /**
-   * Says what to write for a key that has no value; empty when it needs none.
+   * Returns the error for a key without a value; empty if the key needs none.
    *
-   * @param section the key of the section that it is in, empty for the realm itself
+   * @param section the key of the enclosing section, empty for the realm itself
    * @param isNull whether {@code null} is written
    */
   public static Optional<String> advice(String section, String key, boolean isNull) {

@@ -7,10 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells why a file cannot be used, in a few words for people. Java's own messages often have
- * nothing but the name of the file.
- */
+/** Describes file errors for users. Java's own messages often contain only the file name. */
 public final class FileTrouble {
   private FileTrouble() {}
 
@@ -26,7 +23,7 @@ public final class FileTrouble {
     };
   }
 
-  /** Returns the reason behind the name of the file, where that is known. */
+  /** Returns the reason, prefixed with the file name if that is known. */
   public static String withFile(Exception trouble) {
     String file = trouble instanceof FileSystemException known ? known.getFile() : null;
     return file == null ? reason(trouble) : file + ": " + reason(trouble);

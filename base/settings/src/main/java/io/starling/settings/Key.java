@@ -7,46 +7,42 @@ import java.lang.annotation.Target;
 import java.util.function.Predicate;
 
 /**
- * One key of the configuration or of a document: its meaning, its default and its bounds, at the
- * record component it is bound to.
+ * Declares a key of the configuration or of a document, with its meaning, default and bounds.
  *
- * <p>A key with neither {@link #fallback()} nor {@link #unset()} must be written, unless its type
- * is a record: a section that is not written is bound from its own defaults. Texts of values are
- * written as in the file. The configuration checks the bounds; records made in code may go beyond
- * them, and check only what they cannot work with.
+ * <p>A key with neither {@link #fallback()} nor {@link #unset()} is required, unless its type is a
+ * record: an omitted section gets its own defaults. Values are spelled as in the file. Only the
+ * binder checks the bounds; records built in code may exceed them, and check only what they cannot
+ * work with.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.TYPE})
 public @interface Key {
 
   /**
-   * Returns what the key means, one or two sentences; they become a row of the reference page. A
-   * key without any is neither listed nor suggested by editors.
+   * One or two sentences for the key's row in the reference page. An undocumented key is neither
+   * listed nor suggested by editors.
    */
   String doc() default "";
 
-  /** The key, where the component has another name. */
+  /** The key's name, if it differs from the component's. */
   String name() default "";
 
   /** The default, as it would be written in the file; empty when there is none. */
   String fallback() default "";
 
-  /** What it means that the key is not written; the component is then null in the constructor. */
+  /** What omitting the key means; the constructor then gets null for the component. */
   String unset() default "";
 
   /**
-   * Whether to write the default means more than to leave out the key. It is then shown as a
-   * comment, so that what is shown can be loaded and means the same.
+   * Whether writing the default differs from omitting the key. An omitted key is then rendered as a
+   * comment, so that the output keeps its meaning when it is loaded.
    */
   boolean countsWhenWritten() default false;
 
-  /**
-   * The least value, or 1 for a string or list that cannot be empty; empty when there is no such
-   * bound.
-   */
+  /** The minimum value, or 1 for a string or list that cannot be empty; empty for no bound. */
   String min() default "";
 
-  /** The greatest value or length; empty when there is no such bound. */
+  /** The maximum value or length; empty for no bound. */
   String max() default "";
 
   /** What zero stands for; zero is then allowed besides {@link #min()} to {@link #max()}. */
@@ -55,16 +51,13 @@ public @interface Key {
   /** Whether a whole number is an amount of bytes, written like {@code 64KiB}. */
   boolean bytes() default false;
 
-  /**
-   * The values of the key {@code type}, which comes first in the record, with which this key may be
-   * written.
-   */
+  /** The values of {@code type}, the record's first key, that allow this key. */
   String[] onlyFor() default {};
 
   /**
-   * Whether the keys of the component stand beside those of its record, and not below a key of
-   * their own. The component is a record, or a map with one key for each constant of an enum, for
-   * each {@link SectionProvider}, or from a {@link #source}.
+   * Whether the component's keys are merged into its record's, instead of nested below a key. The
+   * component is a record, or a map with one key for each constant of an enum, for each {@link
+   * SectionProvider}, or from a {@link #source}.
    */
   boolean inline() default false;
 
@@ -95,7 +88,7 @@ public @interface Key {
   /** Whether {@code {realm}} in the value stands for the URI of the document's realm. */
   boolean perRealm() default false;
 
-  /** What a misspelling of this key is, where unknown keys are warnings. */
+  /** The severity of a misspelling of this key, where unknown keys are warnings. */
   Severity misspelt() default Severity.MISTAKE;
 
   /** The type of values that are bound later, or that can also be expressions. */

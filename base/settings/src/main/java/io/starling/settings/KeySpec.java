@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said about one key.
+ * The declaration of one key.
  *
  * @param name the key as written
  * @param type the type of its value
  * @param fallback the default; null when there is none
- * @param isSection whether it is a section that stands for itself when nothing of it is written
+ * @param isSection whether it is a section that gets its own defaults when it is omitted
  */
 public record KeySpec(
     String name,
@@ -44,7 +44,6 @@ public record KeySpec(
         }
       };
 
-  /** Makes what a key says of a value. */
   static KeySpec of(String dashed, Type type, Key key, @Nullable DocumentKeys document) {
     String name = document == null ? dashed : dashed.replace('-', '_');
     KeySpec bare =
@@ -58,7 +57,6 @@ public record KeySpec(
     return key.bytes() ? form().parse().apply(text) : Fallback.parse(type, text);
   }
 
-  /** Returns whether it has a default. */
   public boolean hasFallback() {
     return fallback != null;
   }
@@ -82,7 +80,7 @@ public record KeySpec(
     return key.onlyFor().length == 0 || List.of(key.onlyFor()).contains(type);
   }
 
-  /** Returns the keys that stand beside this one in its place; itself when it is not inline. */
+  /** Returns the keys that an inline key expands to, or else the key itself. */
   public List<KeySpec> written() {
     if (!key.inline()) {
       return List.of(this);
@@ -94,7 +92,7 @@ public record KeySpec(
         : List.copyOf(constants().values());
   }
 
-  /** Returns what supplies the keys of an inline map at run time, if anything does. */
+  /** Returns the run-time sources of an inline map's keys, if any. */
   public List<KeySource> sources() {
     return key.source() == KeySource.class ? List.of() : List.of(key.source().getEnumConstants());
   }
@@ -126,7 +124,7 @@ public record KeySpec(
         : ofConstants((Class<?>) keys);
   }
 
-  /** Returns the keys that the constants of an enum are. */
+  /** Returns one key for each constant of an enum. */
   public static Map<Object, KeySpec> ofConstants(Class<?> constants) {
     Map<Object, KeySpec> specs = new LinkedHashMap<>();
     Arrays.stream(constants.getEnumConstants())
@@ -189,14 +187,14 @@ public record KeySpec(
     }
   }
 
-  /** Returns the text that is read as {@code value} again. */
+  /** Formats a value so that it can be parsed again. */
   public String format(Object value) {
     return key.bytes()
         ? new ByteSize(((Number) value).longValue()).toString()
         : TextForm.format(value);
   }
 
-  /** Null when {@code value} is within the bounds, else what was found and what is allowed. */
+  /** Returns the error for a value that is out of bounds, or else null. */
   public @Nullable String violation(Object value) {
     int length =
         switch (value) {
@@ -220,12 +218,12 @@ public record KeySpec(
     return format(value) + " is not allowed; allowed: " + allowed();
   }
 
-  /** Returns the least value of a whole number. */
+  /** Returns the minimum of an integer key. */
   public long min() {
     return ((Number) form().parse().apply(key.min())).longValue();
   }
 
-  /** Returns the greatest value of a whole number. */
+  /** Returns the maximum of an integer key. */
   public long max() {
     return ((Number) form().parse().apply(key.max())).longValue();
   }

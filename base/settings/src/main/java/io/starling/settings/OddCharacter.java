@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds characters that people do not see or do not mean: word processors and web pages put them
- * into names and passwords, and whoever types the same on a keyboard writes something else.
+ * Finds invisible and look-alike characters. Word processors and web pages put them into names and
+ * passwords, which then differ from what a user types.
  */
 public final class OddCharacter {
 
@@ -26,7 +26,7 @@ public final class OddCharacter {
 
   private OddCharacter() {}
 
-  /** Tells of the first one in a text, {@code has U+201C, a curly quote}, and of nothing else. */
+  /** Describes only the first odd character, as in {@code has U+201C, a curly quote}. */
   public static Optional<String> in(String text) {
     return text.codePoints()
         .filter(character -> character > LAST_ASCII)
@@ -38,7 +38,7 @@ public final class OddCharacter {
         .or(() -> text.strip().equals(text) ? Optional.empty() : Optional.of(OUTER_SPACE));
   }
 
-  /** Returns an addition to an error about a text; empty if the text has no odd character. */
+  /** Returns a suffix for an error message; empty if the string has no odd character. */
   public static String hint(String text) {
     return in(text).map(odd -> "; it " + odd).orElse("");
   }
@@ -58,7 +58,9 @@ public final class OddCharacter {
     return Optional.ofNullable(noun).map(kind -> code(character) + ", " + kind);
   }
 
-  /** An accent behind its letter, as some systems name files: it looks like one character. */
+  /**
+   * Finds a combining accent, which some systems use in file names. It looks like one character.
+   */
   private static Optional<String> decomposed(String text) {
     return Normalizer.isNormalized(text, Normalizer.Form.NFC)
         ? Optional.empty()

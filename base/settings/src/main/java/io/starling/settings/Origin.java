@@ -3,13 +3,10 @@ package io.starling.settings;
 /** Where a value of the configuration was written. */
 public sealed interface Origin {
 
-  /**
-   * Returns how the place is told to people: {@code starling.yaml:3:7}, {@code --set
-   * limits.nesting}.
-   */
+  /** Formats the origin for messages: {@code starling.yaml:3:7}, {@code --set limits.nesting}. */
   String describe();
 
-  /** Nobody wrote it: a default of Starling. */
+  /** A built-in default. */
   record Default() implements Origin {
     @Override
     public String describe() {
@@ -18,7 +15,7 @@ public sealed interface Origin {
   }
 
   /**
-   * A place in a file.
+   * A position in a file.
    *
    * @param file name of the file as the user gave it
    * @param line line, from 1
@@ -44,9 +41,9 @@ public sealed interface Origin {
   }
 
   /**
-   * An argument of the command line.
+   * A command-line argument.
    *
-   * @param key the part before {@code =}; the value is not kept, it may be a secret
+   * @param key the part before {@code =}; the value is not kept, because it may be a secret
    */
   record CommandLine(String key) implements Origin {
     @Override

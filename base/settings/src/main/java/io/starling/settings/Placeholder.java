@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A secret such as <code>${PASSWORD}</code>, in which somebody expects a variable of the
- * environment. Nothing is put in, so everybody could guess it.
+ * Detects secrets such as <code>${PASSWORD}</code>. Environment variables are not expanded, so such
+ * a secret is easy to guess.
  */
 public final class Placeholder {
 
@@ -13,7 +13,7 @@ public final class Placeholder {
 
   private Placeholder() {}
 
-  /** Tells what is wrong with a secret that is one, and of nothing else. */
+  /** Returns the error for a secret that is a placeholder; empty for any other. */
   public static Optional<String> in(String secret) {
     return VARIABLE.matcher(secret).matches()
         ? Optional.of(

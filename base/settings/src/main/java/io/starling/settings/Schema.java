@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record Schema<T extends Record>(
     Class<T> type, List<KeySpec> keys, List<KeySpec> written, @Nullable DocumentKeys document) {
 
-  /** There may be as many records of a type as there are realms. */
+  /** Cached, because a type can be bound once for each realm. */
   private static final ClassValue<Schema<?>> SCHEMAS =
       new ClassValue<>() {
         @Override
@@ -52,7 +52,7 @@ public record Schema<T extends Record>(
       };
 
   /** The keys of {@code type}. */
-  @SuppressWarnings("unchecked") // Of this type.
+  @SuppressWarnings("unchecked") // SCHEMAS holds each type's own schema.
   public static <T extends Record> Schema<T> of(Class<T> type) {
     return (Schema<T>) SCHEMAS.get(type);
   }
@@ -104,7 +104,7 @@ public record Schema<T extends Record>(
     return Stream.concat(written.stream(), below);
   }
 
-  /** Returns what an unknown key is. */
+  /** Returns how unknown keys are treated. */
   public Unknown unknown() {
     return document == null ? Unknown.ERROR : document.unknown();
   }
@@ -124,15 +124,12 @@ public record Schema<T extends Record>(
         .findAny();
   }
 
-  /** {@code messageSize} as {@code message-size}. */
+  /** Converts {@code messageSize} to {@code message-size}. */
   static String dashed(String javaName) {
     return javaName.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * Returns the record of which nothing is written; each of its keys has a default or may be left
-   * out.
-   */
+  /** Returns the record with all its defaults. The type must have no required key. */
   public static <T extends Record> T defaults(Class<T> type) {
     Schema<T> schema = of(type);
     return schema.newInstance(schema.keys.stream().map(Schema::absent).toArray());
@@ -151,7 +148,7 @@ public record Schema<T extends Record>(
   }
 
   /**
-   * Makes the record.
+   * Constructs the record.
    *
    * @param values the components in their order
    * @throws ConfigException when its constructor or its {@link Checked check} refuses the values

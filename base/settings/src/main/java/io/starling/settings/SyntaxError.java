@@ -36,7 +36,7 @@ public final class SyntaxError {
 
   private SyntaxError() {}
 
-  /** Returns what to tell the author of the text. */
+  /** Translates a parser's message for the document's author. */
   public static String explain(String parserMessage) {
     Matcher quoted = QUOTED.matcher(parserMessage);
     String odd = quoted.find() ? OddCharacter.hint(quoted.group(1)) : "";

@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * How values of one Java type are written as a single text.
+ * Parses and formats the values of one Java type.
  *
- * <p>Besides the types named here, each enum is read by its constants' names in lower case with
- * dashes (or by their {@code toString}, where that differs from the name), and each class with a
- * public static method {@code parse(String)} by that method, or {@code of(String)} when any text
- * will do; its {@code toString} is the way back.
+ * <p>Apart from the built-in types, an enum is parsed by its constants' names in lower case with
+ * dashes (or by their {@code toString}, where that differs from the name). Any other class needs a
+ * public static {@code parse(String)}, or {@code of(String)} if every string is valid, and is
+ * formatted by its {@code toString}.
  *
  * @param noun what the reference page calls the type
- * @param parse text to value; throws {@link IllegalArgumentException} whose message goes on after
- *     the quoted text: {@code is not a duration; write it like ...}
+ * @param parse throws an {@link IllegalArgumentException} whose message follows the quoted input:
+ *     {@code is not a duration; write it like ...}
  */
 public record TextForm(String noun, Function<String, Object> parse) {
   private static final Map<Class<?>, TextForm> KNOWN =
@@ -43,7 +43,6 @@ public record TextForm(String noun, Function<String, Object> parse) {
         }
       };
 
-  /** Returns the form of a type. */
   public static TextForm of(Class<?> type) {
     return FORMS.get(type);
   }
@@ -72,7 +71,7 @@ public record TextForm(String noun, Function<String, Object> parse) {
     return type.isEnum() ? ofChoices(choices(type)) : ofParseMethod(type);
   }
 
-  /** Returns the text that is read as {@code value} again. */
+  /** Formats a value so that it can be parsed again. */
   public static String format(Object value) {
     return switch (value) {
       case Duration duration -> Durations.format(duration);
@@ -128,7 +127,7 @@ public record TextForm(String noun, Function<String, Object> parse) {
         String noun = name.equals("of") ? "text" : Schema.dashed(type.getSimpleName());
         return new TextForm(noun, invoking(parse));
       } catch (NoSuchMethodException _) {
-        // The other name, or none.
+        // Try the next name.
       }
     }
     throw new IllegalStateException(type + " cannot be a value of the configuration");

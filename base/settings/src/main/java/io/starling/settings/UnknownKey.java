@@ -9,34 +9,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What to think of a key that nobody here knows, in the document of a realm, an API or a rule,
- * wherever it comes from.
+ * Classifies an unknown key in the document of a realm, an API or a rule, from any source.
  *
- * <p>Such documents come from Bondy, and people write remarks into them, so a key without a meaning
- * does no harm. But a key that was misspelt, or that says in other words what a key here says,
- * would open what it was written to close.
+ * <p>Such documents come from Bondy, and people add comments to them, so a meaningless key is
+ * harmless. But ignoring a misspelling or a synonym of a known key would allow what its author
+ * meant to forbid.
  *
- * @param message what to tell, without the key itself
+ * @param message the explanation, without the key itself
  */
 public record UnknownKey(Kind kind, String message) {
 
-  /** How much harm it does to go on without the key. */
+  /** The harm of ignoring the key. */
   public enum Kind {
-    /** None: it is a remark, or a key of Bondy's that has no meaning here. */
+    /** None: it is a comment, or a Bondy key that has no meaning here. */
     REMARK,
 
-    /** Probably none: nobody knows what it is. */
+    /** Probably none: the key is not recognized. */
     FOREIGN,
 
-    /** It means something that a key here says, which would be left out in silence. */
+    /** It stands for a known key, whose setting would be silently lost. */
     MISTAKE
   }
 
   /**
-   * Words that say something that would be lost.
+   * Key names whose intended setting would be lost.
    *
-   * @param beside a key that is known where they are mistakes
-   * @param advice how to write what they say
+   * @param beside the names are mistakes only in sections that know this key
+   * @param advice what to write instead
    */
   private record Words(String beside, String advice, Set<String> words) {
     private Words {
@@ -168,10 +167,12 @@ public record UnknownKey(Kind kind, String message) {
           Words.meaning("limits", "limits", "quota", "quotas", "rate_limits"),
           Words.meaning("required_claims", "required_claims", "claims", "require"));
 
-  /** Nothing opens without them: they are for people and applications, or missed at once. */
+  /**
+   * Misspelling these allows nothing: they are informational, or their absence is noticed at once.
+   */
   private static final Set<String> HARMLESS = Set.of("description", "meta", "name");
 
-  /** Judges a key that is not among {@code known}, which are all that have a meaning there. */
+  /** Classifies a key that is not among {@code known}, the valid keys of its section. */
   public static UnknownKey of(String key, Collection<String> known) {
     if (REMARK.matcher(key.toLowerCase(Locale.ROOT)).matches()) {
       return new UnknownKey(Kind.REMARK, "unknown key, treated as a comment");
@@ -192,7 +193,7 @@ public record UnknownKey(Kind kind, String message) {
         : new UnknownKey(Kind.FOREIGN, "unknown key; known here: " + String.join(", ", known));
   }
 
-  /** Letters and digits only: {@code ipAddress} is {@code ip_address}. */
+  /** Keeps only letters and digits, so {@code ipAddress} equals {@code ip_address}. */
   private static String bare(String key) {
     return NO_LETTER.matcher(key).replaceAll("").toLowerCase(Locale.ROOT);
   }

@@ -4,10 +4,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Hides the secrets that people put into URLs, the password in front of the host and keys in the
- * query, wherever a URL is shown or quoted.
- */
+/** Redacts the password and the secret query parameters of URLs that are shown or quoted. */
 public final class UrlSecrets {
 
   /** Anything in front of the host: a name with a password, or a token alone. */
@@ -29,7 +26,7 @@ public final class UrlSecrets {
 
   private UrlSecrets() {}
 
-  /** Returns a text without the secrets of the URLs in it. */
+  /** Redacts all URLs in a string. */
   public static String hiddenIn(String text) {
     if (text.indexOf(":/") < 0) {
       return text;

@@ -3,14 +3,13 @@ package io.starling.settings;
 import java.util.HexFormat;
 
 /**
- * Text that clients or users have chosen, for terminals and logs: a terminal would obey the control
- * characters in it, a line end in a log would begin a line that nobody has logged, and marks for
- * the direction of writing would show the characters of a line in another order.
+ * Escapes untrusted text for terminals and logs. Otherwise control characters would command a
+ * terminal, a line break would forge a log entry, and bidirectional marks would reorder a line.
  */
 public final class VisibleText {
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-  /** The separators of lines and paragraphs, and all that changes the direction of writing. */
+  /** The line and paragraph separators, and the bidirectional marks. */
   private static final String MARKS =
       "\u061C\u200E\u200F\u2028\u2029\u202A\u202B\u202C\u202D\u202E\u2066\u2067\u2068\u2069";
 
@@ -18,12 +17,12 @@ public final class VisibleText {
 
   private VisibleText() {}
 
-  /** Returns one line: what cannot be seen in it is shown as JSON writes it. */
+  /** Returns one line, with JSON escapes for the invisible characters. */
   public static String line(String text) {
     return visible(text, false);
   }
 
-  /** Returns the same for a text that may have several lines, and tabs in them. */
+  /** Like {@code line}, but keeps line feeds and tabs. */
   public static String lines(String text) {
     return visible(text, true);
   }

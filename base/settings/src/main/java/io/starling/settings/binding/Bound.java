@@ -24,12 +24,10 @@ public final class Bound<T extends Record> {
     this.mistakes = List.copyOf(mistakes);
   }
 
-  /** Returns the record. */
   public T value() {
     return value;
   }
 
-  /** Returns what is doubtful, but no error. */
   public List<ConfigProblem> warnings() {
     return warnings;
   }

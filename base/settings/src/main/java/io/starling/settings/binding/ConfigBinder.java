@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Binds the node's configuration, whose {@link Value}s know where they were written. */
 final class ConfigBinder extends Binder {
 
-  /** How {@code {file: PATH}} begins, whatever slip is in it. */
+  /** Matches malformed attempts at {@code {file: PATH}}. */
   private static final Pattern LIKE_FILE =
       Pattern.compile("(?is)\\s*(?:[\\[{]\\s*[\"']?file\\b|file:).*");
 
@@ -103,12 +103,12 @@ final class ConfigBinder extends Binder {
       return secret(written, at);
     }
     if (type instanceof ParameterizedType && spec.leaf() == String.class && faultOf(at) != null) {
-      return unexpected("a list", at); // Any text would do as its only item.
+      return unexpected("a list", at); // Otherwise it would pass as a one-item list.
     }
     String line = written.written();
     if (type instanceof Class<?> single && !Schema.isSection(single) && line != null) {
       try {
-        return spec.read(single, line); // A list or mapping may have been meant as a text.
+        return spec.read(single, line); // A string can look like a list or mapping.
       } catch (IllegalArgumentException _) {
         return super.value(type, spec, at);
       }

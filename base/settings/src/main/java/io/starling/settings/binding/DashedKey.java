@@ -6,7 +6,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the key that somebody meant who wrote one separator for all. */
+/** Finds the intended key for a path that uses dashes instead of dots. */
 final class DashedKey {
   private DashedKey() {}
 

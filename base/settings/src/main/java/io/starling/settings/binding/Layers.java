@@ -35,7 +35,7 @@ public final class Layers {
   private final List<String> unread = new ArrayList<>();
   private Value.Mapping tree = Value.Mapping.empty();
 
-  /** False when a file could not be read, so that what it may hold must not be called missing. */
+  /** False if a file could not be read. Its keys must then not be reported as missing. */
   private boolean complete = true;
 
   /** Starts without a layer, and with the string keys of the parts that are bound later. */
@@ -44,7 +44,7 @@ public final class Layers {
     this.textKeys = textKeys;
   }
 
-  /** Lays a YAML or JSON file over what is there. */
+  /** Adds a YAML or JSON file as the top layer. */
   public Layers file(Path file) {
     try {
       return document(file.toString(), TextFile.read(file));
@@ -55,7 +55,7 @@ public final class Layers {
     }
   }
 
-  /** Lays the text of a YAML or JSON file, called {@code name} in messages, over what is there. */
+  /** Adds YAML or JSON text as the top layer. Messages call it {@code name}. */
   public Layers document(String name, String text) {
     Value.@Nullable Mapping document = YamlReader.of(name, textKeys, problems).document(text);
     if (document == null) {
@@ -67,7 +67,7 @@ public final class Layers {
   }
 
   /**
-   * Lays the variables that begin with {@code prefix} over what is there: {@code
+   * Adds the variables that begin with {@code prefix} as the top layer: {@code
    * STARLING__LISTENERS__ADMIN_HTTP__BIND} is {@code listeners.admin-http.bind}.
    */
   public Layers environment(String prefix, Map<String, String> environment) {
@@ -95,12 +95,12 @@ public final class Layers {
     return this;
   }
 
-  /** A file of variables that was written on Windows leaves one at the end of each. */
+  /** An environment file written on Windows leaves a carriage return after each value. */
   private static String withoutReturn(String value) {
     return value.endsWith("\r") ? value.substring(0, value.length() - 1) : value;
   }
 
-  /** Warns of variables that would be keys with one underscore more. */
+  /** Warns of variables that have a single underscore where a key needs two. */
   private void warnOfUnread(Schema<?> schema) {
     for (String variable : unread) {
       int prefix = variable.indexOf('_') + 1;
@@ -120,7 +120,7 @@ public final class Layers {
     }
   }
 
-  /** Lays arguments {@code key.path=value} over what is there, the last of equal keys on top. */
+  /** Adds {@code key.path=value} arguments as the top layer. For a repeated key, the last wins. */
   public Layers settings(List<String> settings) {
     for (String setting : settings) {
       int equals = setting.indexOf('=');
@@ -139,7 +139,7 @@ public final class Layers {
     return this;
   }
 
-  /** Puts defaults below everything that is there; their values count as written by nobody. */
+  /** Adds built-in defaults as the bottom layer. */
   public Layers defaults(String yaml) {
     Origin origin = new Origin.Default();
     if (new YamlReader(origin, KeyPath.ROOT, textKeys, problems).value("{" + yaml + "}")
@@ -157,11 +157,11 @@ public final class Layers {
   }
 
   /**
-   * Joins the list of mappings in a YAML or JSON file to a list at the top of the tree. Mappings
-   * with the same text for {@code identity} become one, whose lists are those of both; any other
-   * key may be in one of them only.
+   * Merges the list of mappings in a YAML or JSON file into a top-level list. Mappings with the
+   * same {@code identity} become one, and their lists are concatenated. Any other key may occur in
+   * only one of them.
    *
-   * @param section the key of the list at the top
+   * @param section the key of the top-level list
    */
   public Layers joinItems(String section, String identity, Path file) {
     try {
@@ -179,7 +179,7 @@ public final class Layers {
     return this;
   }
 
-  /** Refuses keys without a value in a list of realms at the top, where they need one. */
+  /** Reports the blank keys that need a value in a top-level list of realms. */
   public Layers checkRealms(String section) {
     Value realms = tree.get(section);
     if (realms != null) {
@@ -188,12 +188,12 @@ public final class Layers {
     return this;
   }
 
-  /** Returns whether something is written for a key at the top, in any layer so far. */
+  /** Returns whether any layer so far sets a top-level key. */
   public boolean has(String section) {
     return tree.get(section) != null;
   }
 
-  /** Returns the keys that are written in the top section {@code section}, in any layer so far. */
+  /** Returns the keys that the layers so far set in a top-level section. */
   public Set<String> keysIn(String section) {
     return tree.get(section) instanceof Value.Mapping mapping
         ? Set.copyOf(mapping.entries().keySet())
@@ -203,7 +203,7 @@ public final class Layers {
   /**
    * Binds all layers to a record.
    *
-   * @throws ConfigException with everything that is wrong
+   * @throws ConfigException with all errors
    */
   public <T extends Record> Bound<T> bind(Class<T> type) {
     if (!complete) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What was found wrong while reading, so that one run tells the user everything. */
+/** Collects the problems found while reading, so that one run reports them all. */
 final class Problems {
   private final List<ConfigProblem> errors = new ArrayList<>();
   private final List<ConfigProblem> warnings = new ArrayList<>();
@@ -31,7 +31,7 @@ final class Problems {
     (strict ? errors : warnings).add(new ConfigProblem(origin, path.toString(), message));
   }
 
-  /** Adds what {@code config check} refuses, but a node starts with. */
+  /** Adds a problem that fails {@code config check}, but does not stop a node from starting. */
   void mistake(@Nullable Origin origin, KeyPath path, String message) {
     mistakes.add(new ConfigProblem(origin, path.toString(), message));
   }
@@ -44,7 +44,6 @@ final class Problems {
     return !errors.isEmpty();
   }
 
-  /** Returns how many errors there are so far. */
   int errors() {
     return errors.size();
   }

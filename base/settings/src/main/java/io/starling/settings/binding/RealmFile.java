@@ -19,16 +19,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of realms that are sent to a node: objects, lists of them, and objects with a list {@code
- * realms} as the configuration of a node has it; several of these are separated by {@code ---}.
+ * A file of realms to send to a node. Each of its YAML documents is a realm, a list of realms, or
+ * an object with a list {@code realms}, as in a node's configuration.
  *
- * <p>The file may be longer than memory. It is read once to find its realms and everything that is
- * wrong, and again whenever somebody wants what is in their lists.
+ * <p>The file can be larger than memory. It is read once to find its realms and all errors, and
+ * again whenever the items of their lists are needed.
  */
 public final class RealmFile implements AutoCloseable {
   private static final int ERRORS_MAX = 100;
 
-  /** The lists of a realm that may be longer than memory. */
+  /** The lists of a realm that can be larger than memory. */
   private static final Set<String> LISTS = Set.of("users", "groups", "sources", "grants");
 
   /** A key and its problem in a node's error, after the position of the document. */
@@ -57,7 +57,7 @@ public final class RealmFile implements AutoCloseable {
       this.tree = tree;
     }
 
-    /** Returns the keys and values; null where nothing is written behind a key. */
+    /** Returns the keys and values; a blank key has null. */
     public Map<String, @Nullable Object> content() {
       return tree.toPlain(true);
     }
@@ -79,7 +79,7 @@ public final class RealmFile implements AutoCloseable {
    * Opens a file, or standard input for {@code -}, and checks it.
    *
    * @throws IOException when it cannot be read
-   * @throws ConfigException with everything that is wrong
+   * @throws ConfigException with all errors
    */
   public static RealmFile open(Path path, TextKeys textKeys) throws IOException {
     RealmFile opened = new RealmFile(path.toString(), RepeatableInput.open(path), textKeys);
@@ -148,7 +148,7 @@ public final class RealmFile implements AutoCloseable {
   }
 
   /**
-   * Reads realms with what is in their lists.
+   * Streams the selected realms and their list items to the listener.
    *
    * @throws IOException when the file cannot be read any more
    */
@@ -173,7 +173,7 @@ public final class RealmFile implements AutoCloseable {
 
       @Override
       void document(int number, Value root) {
-        // Realms that are another's alias have no end of their own.
+        // A realm that is a YAML alias has no end event of its own.
         List.copyOf(open.keySet()).stream()
             .filter(place -> place.document == number)
             .forEach(this::end);

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes records as YAML: one line for each value, with a comment that tells its origin. */
+/** Writes records as YAML: one line for each value, with its origin in a comment. */
 final class Renderer {
   private static final Pattern PLAIN =
       Pattern.compile("[A-Za-z0-9/._](?:[A-Za-z0-9/._:@+-]*[A-Za-z0-9/._+-])?");
@@ -39,7 +39,7 @@ final class Renderer {
     return renderer.out.toString();
   }
 
-  /** The keys of {@code section}; its first line begins with {@code first} for the indent. */
+  /** Writes a section's keys. The first line starts with {@code first} instead of the indent. */
   private void section(Record section, KeyPath path, String first, String indent) {
     String lead = first;
     String type = "";
@@ -136,7 +136,7 @@ final class Renderer {
     };
   }
 
-  /** Returns a value in an open document, where a password may be anything. */
+  /** Formats a value of a free-form document, and hides a password of any type. */
   private static String document(Map.Entry<?, ?> entry) {
     return entry.getKey().equals("password")
         ? text(Secret.of("").toString())
@@ -148,7 +148,7 @@ final class Renderer {
     return file == null ? text(secret.toString()) : "{file: " + text(file.toString()) + "}";
   }
 
-  /** Returns a text, in quotes unless it is read as the same text without. */
+  /** Quotes a string, unless YAML would read it unchanged without quotes. */
   private static String text(String text) {
     if (PLAIN.matcher(text).matches() && !OTHER_TYPE.matcher(text).matches()) {
       return text;

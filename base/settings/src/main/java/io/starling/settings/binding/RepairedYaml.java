@@ -10,13 +10,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text that is YAML but for values that have the rest of their line for themselves, such as
- * {@code bind: [::1]:18080} or a password that begins with a bracket. They are in quotes here, so
- * that they are read word for word.
+ * YAML in which invalid values that fill the rest of their line have been quoted, so that they are
+ * read literally. Examples are {@code bind: [::1]:18080} and a password that begins with a bracket.
  *
- * @param text the same lines
- * @param faults why a value is no YAML, by its line from 0
- * @param failure what is wrong besides; null when all can be read
+ * @param text the repaired text, with the same line numbers
+ * @param faults the syntax error of each quoted value, by its line from 0
+ * @param failure the remaining error; null if the text now parses
  */
 record RepairedYaml(
     String text, Map<Integer, YamlException> faults, @Nullable YamlException failure) {
@@ -26,7 +25,7 @@ record RepairedYaml(
 
   private static final int FAULTS_MAX = 100;
 
-  /** A key, and what is behind it but for a comment. */
+  /** Matches a key, its value and an optional comment. */
   private static final Pattern LINE =
       Pattern.compile(
           "(\\s*+(?:- ++)*+(?:\"[^\"]*+\"|'[^']*+'|[^\\s\"'\\[{#&*!|>%@`-][^:#]*+): ++)"
@@ -34,13 +33,13 @@ record RepairedYaml(
 
   private static final Pattern UNCLOSED = Pattern.compile("\"[^\"]*+|'[^']*+");
 
-  /** What a value begins with, or has in it, that is not what it looks like. */
+  /** Matches a value with characters that are special in YAML. */
   private static final Pattern ODD = Pattern.compile("[\\[{\"'*&!%@`|>].*|[-?] .*|.*:(?: .*)?");
 
   /** A line with a key and a value; together they are the whole line. */
   private record Line(String before, String value, String behind) {
 
-    /** Returns a line that has a value; null when there is none. */
+    /** Splits a line; null if it has no key and value. */
     static @Nullable Line of(List<String> lines, int line) {
       Matcher parts = LINE.matcher(line >= 0 && line < lines.size() ? lines.get(line) : "");
       return parts.matches() ? new Line(parts.group(1), parts.group(2), parts.group(3)) : null;
@@ -52,9 +51,9 @@ record RepairedYaml(
   }
 
   /**
-   * Mends a text.
+   * Repairs invalid YAML.
    *
-   * @param first why it cannot be read
+   * @param first its syntax error
    */
   static RepairedYaml of(String text, YamlException first) {
     TreeMap<Integer, YamlException> faults = new TreeMap<>();
@@ -71,7 +70,7 @@ record RepairedYaml(
     }
     Map.Entry<Integer, YamlException> last = faults.lastEntry();
     if (failure != null && last != null && failure.suspects.contains(last.getKey() + 1)) {
-      faults.pollLastEntry(); // It was the beginning of something longer.
+      faults.pollLastEntry(); // That line began a multi-line value.
       failure = last.getValue();
     }
     return new RepairedYaml(present, faults, failure);
@@ -102,7 +101,7 @@ record RepairedYaml(
     return null;
   }
 
-  /** Returns the last line before another one that opens a quote alone; -1 for none. */
+  /** Returns the last line before {@code before} that has an unclosed quote; -1 for none. */
   private static int unclosed(List<String> lines, int before) {
     for (int line = Math.min(before, lines.size()) - 1; line >= 0; line--) {
       Line written = Line.of(lines, line);

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /**
- * Texts as people and their editors save them: UTF-8, or the Unicode encoding that a byte-order
- * mark names. The mark is not part of the text.
+ * Reads text in UTF-8, or in the Unicode encoding that a byte-order mark names. The mark is
+ * removed.
  */
 public final class TextFile {
   private static final int BYTES_MAX = 64 << 20;
@@ -24,7 +24,7 @@ public final class TextFile {
   /**
    * Reads a file.
    *
-   * @throws IOException also when it is too long or another encoding
+   * @throws IOException if it is unreadable, too long, or in another encoding
    */
   public static String read(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
@@ -33,9 +33,9 @@ public final class TextFile {
   }
 
   /**
-   * Reads a text to its end.
+   * Reads a stream to its end.
    *
-   * @throws IOException also when it is too long or another encoding
+   * @throws IOException if it is unreadable, too long, or in another encoding
    */
   public static String read(InputStream in) throws IOException {
     byte[] bytes = in.readNBytes(BYTES_MAX + 1);

@@ -22,22 +22,22 @@ sealed interface Value {
   @Nullable Object toPlain(boolean withBlanks);
 
   /**
-   * One text.
+   * A single value.
    *
    * @param text the characters without quotes
    * @param absent whether {@code null}, {@code ~} or nothing was written, which leaves a key unset
-   * @param plain the text, number or boolean that it is in an open document
-   * @param fault why it is no YAML, and so was taken word for word; null when it is
+   * @param plain its string, number or boolean in a free-form document
+   * @param fault the syntax error that made it a literal string; null if it is valid YAML
    */
   record Scalar(String text, boolean absent, Object plain, Origin origin, @Nullable Fault fault)
       implements Value {
 
-    /** A text, or nothing. */
+    /** Creates a string or an absent value. */
     Scalar(String text, boolean absent, Origin origin) {
       this(text, absent, text, origin, null);
     }
 
-    /** A text that is no YAML. */
+    /** Creates a literal string from invalid YAML. */
     Scalar(String text, Origin origin, Fault fault) {
       this(text, false, text, origin, fault);
     }
@@ -53,13 +53,10 @@ sealed interface Value {
     }
   }
 
-  /** What is wrong with a text that was meant to be YAML. */
+  /** A YAML syntax error. */
   record Fault(Origin origin, String message) {}
 
-  /**
-   * Returns what stands in a line behind a key, word for word; null when that is not known, or no
-   * value alone.
-   */
+  /** Returns the literal text after the key; null if it is unknown, or not the value alone. */
   default @Nullable String written() {
     return null;
   }
@@ -67,19 +64,18 @@ sealed interface Value {
   /**
    * A list.
    *
-   * @param written as of {@link Value#written}
+   * @param written see {@link Value#written}
    */
   record Sequence(List<Value> items, Origin origin, @Nullable String written) implements Value {
     public Sequence {
       items = List.copyOf(items);
     }
 
-    /** One of which only the items matter. */
     Sequence(List<Value> items, Origin origin) {
       this(items, origin, null);
     }
 
-    /** Returns the item at {@code segment}, {@code [0]} for the first, or null behind the last. */
+    /** Returns the item for a segment such as {@code [0]}; null if it is out of range. */
     private @Nullable Value item(String segment) {
       int index = Integer.parseInt(segment, 1, segment.length() - 1, 10);
       return index < items.size() ? items.get(index) : null;
@@ -97,9 +93,9 @@ sealed interface Value {
   }
 
   /**
-   * Keys with values, in the order of writing.
+   * Keys with values, in source order.
    *
-   * @param written as of {@link Value#written}
+   * @param written see {@link Value#written}
    */
   record Mapping(Map<String, Entry> entries, Origin origin, @Nullable String written)
       implements Value {
@@ -107,7 +103,6 @@ sealed interface Value {
       entries = new LinkedHashMap<>(entries);
     }
 
-    /** One of which only the entries matter. */
     Mapping(Map<String, Entry> entries, Origin origin) {
       this(entries, origin, null);
     }
@@ -142,7 +137,7 @@ sealed interface Value {
       return entry.value();
     }
 
-    /** Returns the part of this tree that {@code path} leads to, or null when it ends before. */
+    /** Returns the subtree at {@code path}, or null if there is none. */
     @Nullable Value find(KeyPath path) {
       Value here = this;
       for (String segment : path.segments()) {
@@ -154,7 +149,9 @@ sealed interface Value {
       return here;
     }
 
-    /** Returns where somebody wrote {@code path}, or else what is nearest around it. */
+    /**
+     * Returns the origin of {@code path}, or else of its nearest ancestor that is not a default.
+     */
     Origin nearest(KeyPath path) {
       Origin nearest = origin;
       Value here = this;
@@ -168,10 +165,7 @@ sealed interface Value {
       return nearest;
     }
 
-    /**
-     * Returns this tree with {@code over} laid on it: mappings are joined, anything else is
-     * replaced.
-     */
+    /** Returns this tree overridden by {@code over}. Mappings are merged; the rest is replaced. */
     Mapping overlaidWith(Mapping over) {
       Map<String, Entry> joined = new LinkedHashMap<>(entries);
       over.entries.forEach((key, entry) -> joined.merge(key, entry, Entry::overlaidWith));
@@ -253,7 +247,7 @@ sealed interface Value {
   }
 
   /**
-   * A value and the place of its key, which is another one than that of the value.
+   * A value with the origin of its key, which differs from the value's.
    *
    * @param keyOrigin where the key was written
    */
@@ -268,7 +262,7 @@ sealed interface Value {
       };
     }
 
-    /** Returns whether the value stays when nothing is written over it: a section, or a default. */
+    /** Returns whether the value survives a blank in a higher layer. Sections and defaults do. */
     private boolean outlastsNothing() {
       return value instanceof Mapping || value.origin() instanceof Origin.Default;
     }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one source of the configuration as YAML, of which JSON is a part.
+ * Reads one source of the configuration as YAML, which includes JSON.
  *
  * @param origin where the text starts
  * @param root the key whose value the text is
@@ -18,7 +18,7 @@ record YamlReader(Origin origin, KeyPath root, TextKeys textKeys, Problems probl
   private static final String SECOND =
       "a second YAML document begins here, after ---; expected only one";
 
-  /** How values begin that are read as YAML wherever they come from. */
+  /** The first characters that make a value from any source be parsed as YAML. */
   private static final Pattern LIKE_YAML = Pattern.compile("[\\[{\"']");
 
   /** Returns a reader of a file, whose problems name it. */
@@ -54,9 +54,9 @@ record YamlReader(Origin origin, KeyPath root, TextKeys textKeys, Problems probl
   }
 
   /**
-   * Reads the text of one value: a list, a mapping or a quoted text as YAML, anything else word for
-   * word, so that a password may hold {@code #} or {@code : }. So is what looks like one of these
-   * and is none. Nothing, or {@code null}, unsets a key.
+   * Reads one value. A valid list, mapping or quoted string is parsed as YAML. Anything else is
+   * taken literally, so that a password can contain {@code #} or {@code : }. An empty string or
+   * {@code null} unsets a key.
    */
   Value value(String text) {
     if (!LIKE_YAML.matcher(text).lookingAt()) {
@@ -84,7 +84,7 @@ record YamlReader(Origin origin, KeyPath root, TextKeys textKeys, Problems probl
       documents = documents(text, Map.of());
     } catch (YamlException e) {
       RepairedYaml repaired = RepairedYaml.of(text, e);
-      if (repaired.failure() != null) { // Any of them may be what somebody has to mend.
+      if (repaired.failure() != null) { // Any of the faults can be the real cause.
         repaired.faults().values().forEach(this::report);
         report(repaired.failure());
         return null;
@@ -108,7 +108,7 @@ record YamlReader(Origin origin, KeyPath root, TextKeys textKeys, Problems probl
     return documents;
   }
 
-  /** Reports a text that is not YAML. */
+  /** Reports a syntax error. */
   void report(YamlException e) {
     Value.Fault fault = fault(e);
     problems.error(fault.origin(), root, fault.message());
