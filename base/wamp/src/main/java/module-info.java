@@ -1,6 +1,6 @@
 /**
- * WAMP v2 without I/O and without threads: messages, serializers, framing of raw sockets, URIs, ids
- * and feature flags.
+ * WAMP v2 without I/O or threads: messages, serializers, raw socket framing, URIs, ids and feature
+ * flags.
  *
  * <p>Start here: {@link io.starling.wamp.message.Message}, {@link
  * io.starling.wamp.serializer.Serializers}.

@@ -17,45 +17,45 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Octets by which the two ends of a TLS connection see that it is the same one (RFC 5056): who is
- * in between has a connection with each of them, and other octets on each. Immutable.
+ * A TLS channel binding (RFC 5056): bytes that both ends of a connection compute and compare. A man
+ * in the middle has two connections, whose bytes differ. Immutable.
  *
- * <p>{@code tls-unique} is not among them: Java does not tell it, and TLS 1.3 has none.
+ * <p>{@code tls-unique} is not supported, because Java does not expose it and TLS 1.3 lacks it.
  */
 public final class ChannelBinding {
 
-  /** Keying material that only the ends of this very connection have (RFC 9266); TLS 1.3 only. */
+  /** Keying material that is unique to one connection (RFC 9266); TLS 1.3 only. */
   public static final String TLS_EXPORTER = "tls-exporter";
 
   /** A digest of the router's certificate (RFC 5929, section 4): the same for all connections. */
   public static final String TLS_SERVER_END_POINT = "tls-server-end-point";
 
-  /** The types that there are. */
+  /** The supported types. */
   public static final List<String> TYPES = List.of(TLS_EXPORTER, TLS_SERVER_END_POINT);
 
-  /** The octets of {@link #TLS_EXPORTER}. */
+  /** The length of a {@link #TLS_EXPORTER} binding. */
   public static final int EXPORTER_BYTES = 32;
 
   private static final String EXPORTER_LABEL = "EXPORTER-Channel-Binding";
   private static final byte[] NOTHING = {};
 
-  /** Java tells exporters since 25; on an older one no connection has this binding. */
+  /** Null before Java 25, which added the exporter API. */
   private static final @Nullable MethodHandle EXPORT = export();
 
   private final String type;
   private final byte[] octets;
 
-  /** A binding of any type; the octets are copied. */
+  /** Creates a binding of any type, and copies the bytes. */
   public ChannelBinding(String type, byte[] octets) {
     this.type = type;
     this.octets = octets.clone();
   }
 
   /**
-   * Returns the binding of a connection whose client is this end.
+   * Returns a connection's binding on the client side.
    *
-   * @param session of a connection whose handshake is done
-   * @return null when there is none of the type
+   * @param session the TLS session, after its handshake
+   * @return null if the connection has no binding of this type
    */
   public static @Nullable ChannelBinding ofClient(String type, SSLSession session) {
     try {
@@ -69,7 +69,7 @@ public final class ChannelBinding {
     }
   }
 
-  /** Returns the same where the router is this end. */
+  /** Returns a connection's binding on the router side, or null if it has none of this type. */
   public static @Nullable ChannelBinding ofRouter(String type, SSLSession session) {
     return switch (type) {
       case TLS_EXPORTER -> exporter(session);
@@ -79,8 +79,8 @@ public final class ChannelBinding {
   }
 
   /**
-   * Not of TLS 1.2, though it has exporters: in Java connections that resume a session of it share
-   * that, and the one that came last gives its exporter to the others.
+   * Excludes TLS 1.2, although it has exporters. In Java, connections that resume a TLS 1.2 session
+   * share it, and so all get the exporter of the latest connection.
    */
   private static @Nullable ChannelBinding exporter(SSLSession session) {
     if (EXPORT == null
@@ -92,7 +92,7 @@ public final class ChannelBinding {
       byte[] material = (byte[]) EXPORT.invokeExact(able, EXPORTER_LABEL, NOTHING, EXPORTER_BYTES);
       return new ChannelBinding(TLS_EXPORTER, material);
     } catch (SSLException | UnsupportedOperationException | IllegalStateException ignored) {
-      return null; // An implementation of TLS that has none, such as BoringSSL by netty-tcnative.
+      return null; // The TLS provider has no exporter, as in netty-tcnative's BoringSSL.
     } catch (RuntimeException | Error bug) {
       throw bug;
     } catch (Throwable impossible) {
@@ -130,7 +130,7 @@ public final class ChannelBinding {
     }
   }
 
-  /** That of the signature, or a better one; null where a signature has none of its own. */
+  /** Returns the signature's hash algorithm, at least SHA-256, or null if it names no known one. */
   private static @Nullable String digestOf(String algorithm) {
     int with = algorithm.toUpperCase(Locale.ROOT).indexOf("WITH");
     return switch (with < 0 ? "" : algorithm.substring(0, with).toUpperCase(Locale.ROOT)) {
@@ -152,10 +152,9 @@ public final class ChannelBinding {
   }
 
   /**
-   * Returns a challenge of {@code cryptosign} bound to the connection: each octet XOR that of the
-   * binding.
+   * Binds a {@code cryptosign} challenge to the connection, by XOR with the binding's bytes.
    *
-   * @throws IllegalArgumentException when it is not as long as the binding
+   * @throws IllegalArgumentException if their lengths differ
    */
   public byte[] bind(byte[] challenge) {
     if (challenge.length != octets.length) {
@@ -172,9 +171,7 @@ public final class ChannelBinding {
     return bound;
   }
 
-  /**
-   * Returns the binding for the text that SCRAM signs (RFC 5802, section 7: {@code cbind-input}).
-   */
+  /** Returns SCRAM's {@code cbind-input} (RFC 5802, section 7). */
   byte[] scramInput() {
     byte[] head = ("p=" + type + ",,").getBytes(US_ASCII);
     byte[] input = new byte[head.length + octets.length];
@@ -183,7 +180,7 @@ public final class ChannelBinding {
     return input;
   }
 
-  /** Does not show the octets. */
+  /** Omits the bytes. */
   @Override
   public String toString() {
     return type;

@@ -4,17 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Base64;
 
-/** What both ends of {@code wampcra} compute (WAMP, "Challenge Response Authentication"). */
+/** Keys and signatures for {@code wampcra} (WAMP, "Challenge Response Authentication"). */
 public final class Cra {
 
   private Cra() {}
 
   /**
-   * Derives the key of a salted secret: the Base64 text of the derived octets, which the
-   * specification does not say and everybody does.
+   * Derives the key of a salted secret. The key is the Base64 text of the derived bytes, which all
+   * implementations use although the specification does not say so.
    *
-   * @param salt as it is in the challenge, whose text counts
-   * @param keyLength of the derived octets, in bytes
+   * @param salt the challenge's salt, which is used without decoding
+   * @param keyLength the number of bytes to derive
    */
   public static byte[] saltedKey(String secret, String salt, int iterations, int keyLength) {
     return Base64.getEncoder()
@@ -24,8 +24,8 @@ public final class Cra {
   /**
    * Signs a challenge.
    *
-   * @param key the octets of the secret, or of the salted one
-   * @return the signature as AUTHENTICATE has it
+   * @param key the bytes of the secret, or the salted key
+   * @return the Base64 signature for AUTHENTICATE
    */
   public static String signature(byte[] key, String challenge) {
     return Base64.getEncoder().encodeToString(Hashes.hmacSha256(key, challenge));

@@ -12,14 +12,14 @@ public final class Pbkdf2 {
   private Pbkdf2() {}
 
   /**
-   * Derives a key; takes as long as the iterations say.
+   * Derives a key, in time proportional to the iterations.
    *
-   * @param password in UTF-8; may be empty
-   * @param salt not empty
-   * @param length of the key, in bytes
+   * @param password is encoded as UTF-8; may be empty
+   * @param salt must not be empty
+   * @param length the key length in bytes
    */
   public static byte[] key(String password, byte[] salt, int iterations, int length) {
-    // Java refuses the empty password. To HMAC, which fills keys up with zeros, this is the same.
+    // Java refuses an empty password. HMAC pads keys with zeros, so "\0" is equivalent.
     String some = password.isEmpty() ? "\0" : password;
     PBEKeySpec spec = new PBEKeySpec(some.toCharArray(), salt, iterations, length * Byte.SIZE);
     try {

@@ -2,15 +2,15 @@ package io.starling.wamp.auth;
 
 import java.text.Normalizer;
 
-/** Prepares names and passwords, so that equal ones are equal bytes (RFC 4013). */
+/** SASLprep (RFC 4013), which normalizes names and passwords so that equal ones match. */
 public final class SaslPrep {
 
   private SaslPrep() {}
 
   /**
-   * Prepares a text as a stored string; unassigned code points are those of this Java.
+   * Prepares a "stored string". The JDK's Unicode version decides which code points are unassigned.
    *
-   * @throws IllegalArgumentException when it has a character that is not allowed
+   * @throws IllegalArgumentException if it has a prohibited character
    */
   public static String prepare(String text) {
     if (text.chars().allMatch(c -> c > 0x1F && c < 0x7F)) {
@@ -36,7 +36,7 @@ public final class SaslPrep {
     return c == 0x200B || (c != ' ' && Character.getType(c) == Character.SPACE_SEPARATOR);
   }
 
-  /** Table B.1 of RFC 3454, without the space of no width, which is a space here. */
+  /** Table B.1 of RFC 3454, except the zero-width space, which maps to a space here. */
   private static boolean isMappedToNothing(int c) {
     return c == 0xAD
         || c == 0x34F

@@ -7,12 +7,12 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arithmetic of {@code wamp-scram} (WAMP, "Salted Challenge Response Authentication Mechanism";
- * RFC 5802, section 3), from the salted password on: how that is derived is the caller's business.
+ * The keys and proofs of {@code wamp-scram} (WAMP, "Salted Challenge Response Authentication
+ * Mechanism"; RFC 5802, section 3). The caller derives the salted password.
  */
 public final class Scram {
 
-  /** The bytes of keys, signatures and proofs. */
+  /** The length of keys, signatures and proofs. */
   public static final int KEY_BYTES = 32;
 
   private static final byte[] UNBOUND = "n,,".getBytes(UTF_8);
@@ -20,13 +20,13 @@ public final class Scram {
   private Scram() {}
 
   /**
-   * What both ends sign.
+   * The values that both sides sign.
    *
    * @param authid as sent in HELLO
-   * @param clientNonce the text sent in HELLO
-   * @param nonce the text sent in CHALLENGE, which begins with the client's
-   * @param salt the Base64 text sent in CHALLENGE
-   * @param binding what HELLO wanted the login to be bound to, or null
+   * @param clientNonce the nonce sent in HELLO
+   * @param nonce the nonce sent in CHALLENGE, which starts with the client's
+   * @param salt the Base64 salt sent in CHALLENGE
+   * @param binding the channel binding that HELLO requested, or null
    */
   public record Exchange(
       String authid,
@@ -36,7 +36,7 @@ public final class Scram {
       int iterations,
       @Nullable ChannelBinding binding) {
 
-    /** Returns the text that is signed. */
+    /** Returns the AuthMessage, which is signed. */
     public String authMessage() {
       return "n="
           + SaslPrep.prepare(authid).replace("=", "=3D").replace(",", "=2C")
@@ -60,7 +60,7 @@ public final class Scram {
     return Hashes.hmacSha256(saltedPassword, "Client Key");
   }
 
-  /** Returns what the router keeps of the client's key. */
+  /** Returns the StoredKey: the hash of the client's key, which the router stores. */
   public static byte[] storedKey(byte[] clientKey) {
     return Hashes.sha256().digest(clientKey);
   }
@@ -70,27 +70,27 @@ public final class Scram {
     return Hashes.hmacSha256(saltedPassword, "Server Key");
   }
 
-  /** Returns what the client sends, to show that it has the salted password. */
+  /** Returns the client's proof that it has the salted password. */
   public static byte[] clientProof(byte[] clientKey, Exchange exchange) {
     return xor(clientKey, Hashes.hmacSha256(storedKey(clientKey), exchange.authMessage()));
   }
 
-  /** Returns what the router answers, to show that it has the server key. */
+  /** Returns the router's proof that it has the server key. */
   public static byte[] serverSignature(byte[] serverKey, Exchange exchange) {
     return serverSignature(serverKey, exchange.authMessage());
   }
 
-  /** Returns the same for a text of another dialect. */
+  /** Returns the router's proof for an AuthMessage in another format. */
   public static byte[] serverSignature(byte[] serverKey, String authMessage) {
     return Hashes.hmacSha256(serverKey, authMessage);
   }
 
-  /** Returns whether a proof is that of the stored key; takes as long for a wrong one. */
+  /** Verifies a client's proof against the stored key, in constant time. */
   public static boolean isProof(byte[] proof, byte[] storedKey, Exchange exchange) {
     return isProof(proof, storedKey, exchange.authMessage());
   }
 
-  /** Returns the same for a text of another dialect. */
+  /** Verifies a client's proof for an AuthMessage in another format, in constant time. */
   public static boolean isProof(byte[] proof, byte[] storedKey, String authMessage) {
     byte[] signature = Hashes.hmacSha256(storedKey, authMessage);
     byte[] candidate = proof.length == KEY_BYTES ? proof : new byte[KEY_BYTES];

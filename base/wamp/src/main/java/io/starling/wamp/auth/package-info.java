@@ -1,6 +1,6 @@
 /**
- * The arithmetic of authentication methods that both ends have to do alike, and the hashes and
- * random bytes that other modules share.
+ * The authentication cryptography that clients and routers share, and hashes and random bytes for
+ * other modules.
  *
  * <p>Start here: {@link io.starling.wamp.auth.Scram}, {@link io.starling.wamp.auth.Cra}, {@link
  * io.starling.wamp.auth.ChannelBinding}.

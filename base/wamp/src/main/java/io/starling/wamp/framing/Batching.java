@@ -5,8 +5,9 @@ import io.netty.util.ByteProcessor;
 import io.starling.wamp.message.SerializerFormat;
 
 /**
- * Several messages in one WebSocket message (WAMP, "Batched WebSocket Transport"): in JSON each is
- * followed by a separator, else each is preceded by its length as unsigned 32 bits, big-endian.
+ * Several messages in one WebSocket message (WAMP, "Batched WebSocket Transport"). In JSON, each
+ * ends with a separator. In the other formats, each has an unsigned 32-bit big-endian length
+ * prefix.
  *
  * <pre>
  *   do { handle(batching.next(batch)); } while (batch.isReadable());
@@ -15,8 +16,8 @@ import io.starling.wamp.message.SerializerFormat;
  * </pre>
  *
  * <p>The spec's separator is 0x1E, written {@code \30} in decimal. Some clients read that as octal
- * and use 0x18. Neither can be inside JSON, so both are understood; the answers have the one that
- * the client used first.
+ * and use 0x18. Neither can occur in JSON, so both are accepted. Replies use the client's first
+ * separator.
  *
  * <p>Belongs to one connection.
  */
@@ -30,15 +31,15 @@ public final class Batching {
   private byte separator = SEPARATOR;
   private boolean separatorKnown;
 
-  /** Makes the batching of a connection. */
+  /** Creates the batching state for one connection. */
   public Batching(SerializerFormat format) {
     this.format = format;
   }
 
   /**
-   * Takes the next message off a batch: a slice without a reference of its own.
+   * Reads the next message of a batch, as a slice that is not retained.
    *
-   * @throws FramingViolation when there is no complete message; an empty batch is illegal, too
+   * @throws FramingViolation if there is no complete message, even in an empty batch
    */
   public ByteBuf next(ByteBuf batch) {
     return format.isText() ? nextSeparated(batch) : nextPrefixed(batch);
@@ -69,7 +70,7 @@ public final class Batching {
     return batch.readSlice((int) length);
   }
 
-  /** Begins a message; what this returns goes to {@link #end}. */
+  /** Starts a message, and returns the position to pass to {@link #end}. */
   public int begin(ByteBuf out) {
     int begun = out.writerIndex();
     if (!format.isText()) {

@@ -1,14 +1,14 @@
 package io.starling.wamp.framing;
 
 /**
- * A peer broke the framing of its transport, so that no message can be told from the next: the
- * transport fails without a word. It has no stack trace, since a peer can cause it at will.
+ * A peer has broken its transport's framing, so message boundaries are lost and the connection
+ * closes without a reply. It has no stack trace, because a peer can cause it at will.
  */
 public final class FramingViolation extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Makes a violation; the text is for logs. */
+  /** Creates a violation with a message for the log. */
   public FramingViolation(String text) {
     super(text, null, false, false);
   }

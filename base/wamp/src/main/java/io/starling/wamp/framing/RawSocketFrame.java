@@ -1,33 +1,34 @@
 package io.starling.wamp.framing;
 
 /**
- * The heads of raw socket frames (WAMP, "RawSocket Transport"), as one big-endian {@code int}.
+ * Raw socket frame headers (WAMP, "RawSocket Transport"), each as one big-endian {@code int}.
  *
  * <pre>
  *   0000 X TTT | length in 24 bits      T: 0 message, 1 ping, 2 pong
  * </pre>
  *
- * <p>X is the 25th bit of the length: set only for exactly 2^24 octets, the other bits then are 0.
+ * <p>X is the 25th bit of the length. It is set only for exactly 2^24 bytes, and then the other
+ * length bits are 0.
  */
 public final class RawSocketFrame {
 
-  /** The octets of a head. */
+  /** The length of a header, in bytes. */
   public static final int HEAD_LENGTH = 4;
 
-  /** The greatest length of what follows a head. */
+  /** The maximum length of a frame's payload. */
   public static final int LENGTH_MAX = 1 << 24;
 
   private static final int LENGTH_BITS = LENGTH_MAX - 1;
   private static final int RESERVED_BITS = 0xF000_0000;
   private static final int LENGTH_BIT_25 = 0x0800_0000;
 
-  /** What a frame carries. */
+  /** The frame types. */
   public enum Type {
     /** One message. */
     MESSAGE(0),
-    /** Octets to be sent back at once in a pong. */
+    /** A ping, whose payload must be echoed at once in a pong. */
     PING(1),
-    /** The octets of a ping. */
+    /** A pong, with the ping's payload. */
     PONG(2);
 
     private final int code;
@@ -40,9 +41,9 @@ public final class RawSocketFrame {
   private RawSocketFrame() {}
 
   /**
-   * Returns the head of a frame.
+   * Returns a frame header.
    *
-   * @param length the octets that follow, 0 to 2^24
+   * @param length the payload's length in bytes, 0 to 2^24
    */
   public static int head(Type type, int length) {
     if (length < 0 || length > LENGTH_MAX) {
@@ -53,9 +54,9 @@ public final class RawSocketFrame {
   }
 
   /**
-   * Returns what a frame carries.
+   * Returns a frame's type.
    *
-   * @throws FramingViolation when the type or a bit that must be zero is reserved
+   * @throws FramingViolation if the type is reserved, or a reserved bit is set
    */
   public static Type type(int head) {
     if ((head & RESERVED_BITS) != 0) {
@@ -70,9 +71,9 @@ public final class RawSocketFrame {
   }
 
   /**
-   * Returns the number of octets that follow a head, 0 to 2^24.
+   * Returns the payload's length in bytes, 0 to 2^24.
    *
-   * @throws FramingViolation when it is more than 2^24
+   * @throws FramingViolation if it exceeds 2^24
    */
   public static int length(int head) {
     int length = head & LENGTH_BITS;

@@ -4,8 +4,8 @@ import io.starling.wamp.message.SerializerFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handshake of raw sockets (WAMP, "RawSocket Transport"): four octets from the client, four
- * from the router, here as one big-endian {@code int}.
+ * The raw socket handshake (WAMP, "RawSocket Transport"): four bytes from the client and four from
+ * the router, each as one big-endian {@code int}.
  *
  * <pre>
  *   request   0x7F | LLLL SSSS | 0 | 0    L: I receive up to 2^(9+L) octets, S: the serializer
@@ -15,25 +15,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RawSocketHandshake {
 
-  /** The octets of a request or reply. */
+  /** The length of a request or reply, in bytes. */
   public static final int LENGTH = 4;
 
-  /** The first octet, with which no HTTP request can begin. */
+  /** The first byte, which no HTTP request starts with. */
   public static final int MAGIC = 0x7F;
 
-  /** The exponent of the least limit on the length of messages, 512 octets. */
+  /** The exponent of the smallest message size limit, 512 bytes. */
   public static final int EXPONENT_MIN = 9;
 
-  /** The exponent of the greatest limit on the length of messages, 16 Mi octets. */
+  /** The exponent of the largest message size limit, 16 MiB. */
   public static final int EXPONENT_MAX = 24;
 
   /** Why a router refuses a client. */
   public enum Refusal {
     /** The serializer is unknown. */
     SERIALIZER_UNSUPPORTED(1),
-    /** The limit on the length of messages is not acceptable. */
+    /** The message size limit is unacceptable. */
     LENGTH_UNACCEPTABLE(2),
-    /** Octets that must be zero are not. */
+    /** Reserved bits are set. */
     RESERVED_BITS(3),
     /** There are too many connections. */
     TOO_MANY_CONNECTIONS(4);
@@ -59,17 +59,17 @@ public final class RawSocketHandshake {
     }
   }
 
-  /** What a client's four octets are to a router. */
+  /** A client's parsed handshake. */
   public sealed interface Request permits Offer, Refused, Foreign {}
 
-  /** What a router's four octets are to a client. */
+  /** A router's parsed handshake reply. */
   public sealed interface Reply permits Offer, Refused, Foreign {}
 
   /**
    * A request, or a reply that accepts it.
    *
    * @param format the serializer
-   * @param exponent the sender receives messages of up to 2 to this power octets, 9 to 24
+   * @param exponent the base-2 logarithm of the sender's message size limit, 9 to 24
    */
   public record Offer(SerializerFormat format, int exponent) implements Request, Reply {
 
@@ -81,20 +81,20 @@ public final class RawSocketHandshake {
       }
     }
 
-    /** Returns the most octets that may be sent to the sender of this in one message. */
+    /** Returns the size of the largest message that the sender accepts, in bytes. */
     public int lengthMax() {
       return 1 << exponent;
     }
   }
 
   /**
-   * A request to be answered with a refusal, or a refusal.
+   * A request that must be refused, or a reply that refuses one.
    *
-   * @param refusal why; null when a router gives a number that means nothing
+   * @param refusal the reason; null if the router sent an unknown code
    */
   public record Refused(@Nullable Refusal refusal) implements Request, Reply {}
 
-  /** Not a handshake of raw sockets: the connection fails, or is another protocol's. */
+  /** Not a raw socket handshake: the connection is broken, or uses another protocol. */
   public record Foreign() implements Request, Reply {}
 
   private static final Foreign FOREIGN = new Foreign();
@@ -128,12 +128,12 @@ public final class RawSocketHandshake {
         : FOREIGN;
   }
 
-  /** Returns the octets of a request, or of a reply that accepts one. */
+  /** Encodes a request, or a reply that accepts one. */
   public static int compose(Offer offer) {
     return octets(offer.exponent() - EXPONENT_MIN, offer.format().rawSocketId());
   }
 
-  /** Returns the octets of a refusal. */
+  /** Encodes a refusal. */
   public static int compose(Refusal refusal) {
     return octets(refusal.code, 0);
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Subprotocol(SerializerFormat format, boolean batched) {
 
-  /** All subprotocols there are. */
+  /** All supported subprotocols. */
   public static final List<Subprotocol> ALL = all();
 
   private static final String BATCHED_SUFFIX = ".batched";
@@ -43,7 +43,7 @@ public record Subprotocol(SerializerFormat format, boolean batched) {
     return null;
   }
 
-  /** Returns the first known one of a client's list, whose preference counts; null if none is. */
+  /** Returns the first supported subprotocol in the client's order of preference, or null. */
   public static @Nullable Subprotocol choose(List<String> offered) {
     for (String name : offered) {
       Subprotocol subprotocol = of(name.strip());

@@ -4,9 +4,9 @@ import io.starling.wamp.uri.Uri;
 import java.util.Map;
 
 /**
- * ABORT: a peer ends a session at once, or the router refuses one. It is never answered.
+ * ABORT: a peer ends a session abruptly, or the router refuses one. It has no reply.
  *
- * @param details usually {@code message}, a text for people
+ * @param details usually has a human-readable {@code message}
  * @param reason an error URI
  * @param payload the application payload
  */

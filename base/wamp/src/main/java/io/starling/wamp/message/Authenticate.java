@@ -6,7 +6,7 @@ import java.util.Map;
  * AUTHENTICATE: the answer to a CHALLENGE.
  *
  * @param signature the proof
- * @param extra what the method needs besides
+ * @param extra method-specific data
  */
 public record Authenticate(String signature, Map<String, Object> extra) implements Message {
 

@@ -3,16 +3,15 @@ package io.starling.wamp.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's message that breaks the protocol, as far as it is needed to answer it: which request
- * it is, or which invocation it answers.
+ * Identifies a client's invalid message well enough to fail only its request or invocation.
  *
  * @param type the type of the message
- * @param request the id that it names
- * @param isAnswered whether its sender waits for an answer
+ * @param request its request or invocation id
+ * @param isAnswered whether its sender waits for a reply
  */
 public record BadRequest(MessageType type, long request, boolean isAnswered) {
 
-  /** Returns what is needed to answer a message; null when there is no answer to it. */
+  /** Identifies a message, or returns null if its type cannot be answered in this way. */
   public static @Nullable BadRequest of(Message message) {
     return switch (message) {
       case Call call -> new BadRequest(MessageType.CALL, call.request(), true);

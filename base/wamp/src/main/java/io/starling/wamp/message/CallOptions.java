@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  * The options of CALL.
  *
  * @param timeoutMillis the time limit in milliseconds, 0 for none
- * @param receiveProgress whether progressive results are welcome
+ * @param receiveProgress whether the caller accepts progressive results
  * @param progress whether more chunks of this call follow
- * @param discloseMe whether the callee shall be told who called
+ * @param discloseMe whether to disclose the caller to the callee
  * @param routingKey {@code rkey}, for consistent hashing, or null
  * @param passthru payload passthru attributes, or null
  * @param attributes custom attributes ({@code _...} and {@code x_...}), usually empty
@@ -29,7 +29,7 @@ public record CallOptions(
     boolean hasZeroTimeout,
     boolean isPartitioned) {
 
-  /** Nothing given: what most messages have, shared. */
+  /** The shared instance for empty options. */
   public static final CallOptions DEFAULT =
       new CallOptions(0, false, false, false, null, null, Map.of());
 
@@ -70,7 +70,7 @@ public record CallOptions(
         isPartitioned);
   }
 
-  /** Returns these options with or without the wish for progressive results. */
+  /** Returns a copy with {@code receive_progress} set or cleared. */
   public CallOptions withReceiveProgress(boolean receiveProgress) {
     return new CallOptions(
         timeoutMillis,
@@ -85,7 +85,7 @@ public record CallOptions(
         isPartitioned);
   }
 
-  /** Returns these options for a chunk that others follow, or for the last one. */
+  /** Returns a copy with {@code progress} set if more chunks follow. */
   public CallOptions withProgress(boolean progress) {
     return new CallOptions(
         timeoutMillis,
@@ -100,7 +100,7 @@ public record CallOptions(
         isPartitioned);
   }
 
-  /** Returns these options with or without the wish that the callee is told who called. */
+  /** Returns a copy with {@code disclose_me} set or cleared. */
   public CallOptions withDiscloseMe(boolean discloseMe) {
     return new CallOptions(
         timeoutMillis,

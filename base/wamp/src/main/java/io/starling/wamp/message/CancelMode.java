@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** How a call is cancelled: the option {@code mode} (WAMP, "Call Canceling"). */
 public enum CancelMode {
-  /** The caller gets the error at once; the callee is not told. */
+  /** The caller gets the error at once, and the callee is not interrupted. */
   SKIP("skip"),
-  /** The callee is interrupted, and its answer is the caller's. */
+  /** The callee is interrupted, and the caller waits for its response. */
   KILL("kill"),
   /** The callee is interrupted, and the caller gets the error at once. */
   KILLNOWAIT("killnowait");

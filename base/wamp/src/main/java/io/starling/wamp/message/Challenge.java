@@ -5,8 +5,8 @@ import java.util.Map;
 /**
  * CHALLENGE: the router asks for proof of identity.
  *
- * @param authMethod the authentication method chosen
- * @param extra what the method needs
+ * @param authMethod the chosen authentication method
+ * @param extra method-specific data
  */
 public record Challenge(String authMethod, Map<String, Object> extra) implements Message {
 

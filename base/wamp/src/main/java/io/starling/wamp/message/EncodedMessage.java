@@ -3,8 +3,8 @@ package io.starling.wamp.message;
 import io.netty.buffer.ByteBuf;
 
 /**
- * A message that was written before, to be sent as it is: again, or by another thread. Serializers
- * write it and never read one.
+ * An already serialized message, kept for replay or for sending from another thread. Serializers
+ * copy it unchanged, and never return one.
  *
  * <p>Immutable; safe for all threads.
  */
@@ -15,9 +15,9 @@ public final class EncodedMessage implements Message {
   private final byte[] bytes;
 
   /**
-   * Makes a message of bytes that are one, and copies them.
+   * Creates a message from a copy of its encoded bytes.
    *
-   * @param encoded the message, all readable bytes
+   * @param encoded its readable bytes are exactly one message
    */
   public EncodedMessage(MessageType type, SerializerFormat format, ByteBuf encoded) {
     this.type = type;

@@ -24,10 +24,10 @@ public sealed class EncodedPayload implements Payload permits DeferredPayload {
   private @Nullable Transcodings transcodings;
 
   /**
-   * Makes a payload over a buffer without retaining it.
+   * Creates a payload over a buffer, without retaining the buffer.
    *
-   * @param argsLength 0 when there are no positional arguments
-   * @param kwargsLength 0 when there are no keyword arguments
+   * @param argsLength 0 if there are no positional arguments
+   * @param kwargsLength 0 if there are no keyword arguments
    */
   public EncodedPayload(
       SerializerFormat format,
@@ -49,7 +49,7 @@ public sealed class EncodedPayload implements Payload permits DeferredPayload {
     return format;
   }
 
-  /** Returns the buffer that the indexes refer to; its reader index means nothing. */
+  /** Returns the buffer that the indexes refer to. Ignore its reader index. */
   public ByteBuf buffer() {
     return buffer;
   }
@@ -75,9 +75,8 @@ public sealed class EncodedPayload implements Payload permits DeferredPayload {
   }
 
   /**
-   * Lets the serializers keep what they transcode this payload to, because several messages will
-   * carry it: then it is transcoded once per format. To be called before the payload is handed to
-   * other threads.
+   * Caches this payload's transcodings, so that it is transcoded once per format for all messages
+   * that carry it. Call this before passing the payload to other threads.
    */
   public void keepTranscodings() {
     if (transcodings == null) {
@@ -85,14 +84,14 @@ public sealed class EncodedPayload implements Payload permits DeferredPayload {
     }
   }
 
-  /** Returns the transcodings of this payload, or null when they are not kept. */
+  /** Returns the cached transcodings, or null if caching is off. */
   public @Nullable Transcodings transcodings() {
     return transcodings;
   }
 
   /**
-   * Arguments of a payload in other formats than its own, on the heap. Safe for all threads; two
-   * that miss the same one at a time both make it.
+   * A heap cache of a payload's arguments in other formats. Thread-safe, but concurrent misses can
+   * each transcode the same part.
    */
   public static final class Transcodings {
 
@@ -109,17 +108,17 @@ public sealed class EncodedPayload implements Payload permits DeferredPayload {
 
     private Transcodings() {}
 
-    /** Returns a part in a format, or null when it was not kept yet; not to be written to. */
+    /** Returns a part in a format, or null if it is not cached. Do not modify the array. */
     public byte @Nullable [] get(SerializerFormat format, Part part) {
       return kept.get(place(format, part));
     }
 
-    /** Keeps a part in a format. */
+    /** Caches a part in a format. */
     public void keep(SerializerFormat format, Part part, byte[] encoded) {
       kept.set(place(format, part), encoded);
     }
 
-    @SuppressWarnings("EnumOrdinal") // Two small enums make a table.
+    @SuppressWarnings("EnumOrdinal") // The ordinals index a small table.
     private static int place(SerializerFormat format, Part part) {
       return PARTS * format.ordinal() + part.ordinal();
     }

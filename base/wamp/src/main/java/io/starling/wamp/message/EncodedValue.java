@@ -6,16 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Arguments that were received, as one value among those of a {@link ValuePayload}: a router
- * repeats what somebody else said, without having looked into it. A serializer copies or transcodes
- * them. Absent arguments are empty ones; those that its format cannot express become null.
+ * Received arguments, embedded unparsed as one value of a {@link ValuePayload}. A serializer copies
+ * or transcodes them. Absent arguments are written as empty, and those that its format cannot
+ * represent as null.
  *
- * @param payload whose arguments; its bytes must be there until the message is written
- * @param part which of its arguments
+ * @param payload the source, whose bytes must stay valid until the message is written
+ * @param part the positional or the keyword arguments
  */
 public record EncodedValue(EncodedPayload payload, Part part) {
 
-  /** Returns the arguments of any payload as a value, without a look into them. */
+  /** Returns the arguments of any payload as a value, without parsing them. */
   public static Object of(Payload payload, Part part) {
     return switch (payload) {
       case EncodedPayload encoded -> new EncodedValue(encoded, part);
@@ -36,12 +36,12 @@ public record EncodedValue(EncodedPayload payload, Part part) {
     return value instanceof Map<?, ?> map ? occursIn(map.values()) : value instanceof EncodedValue;
   }
 
-  /** Returns where they begin in the payload's buffer. */
+  /** Returns the arguments' index in the payload's buffer. */
   public int index() {
     return part == Part.ARGS ? payload.argsIndex() : payload.kwargsIndex();
   }
 
-  /** Returns the number of their bytes; 0 when the payload has none. */
+  /** Returns the arguments' length in bytes, or 0 if the payload has none. */
   public int length() {
     return part == Part.ARGS ? payload.argsLength() : payload.kwargsLength();
   }

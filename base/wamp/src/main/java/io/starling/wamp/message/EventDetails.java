@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The details of EVENT.
  *
- * @param topic the topic published to, null when the subscription says it
- * @param publisher who published, or null when not disclosed
- * @param trustlevel how far the realm trusts who published, -1 when it does not say
+ * @param topic the topic published to, or null if it equals the subscription's
+ * @param publisher the publisher, or null if not disclosed
+ * @param trustlevel the publisher's trust level, or -1 if the realm assigns none
  * @param retained whether this is a retained event
  * @param passthru payload passthru attributes, or null
  * @param attributes custom attributes ({@code _...} and {@code x_...}), usually empty
@@ -22,11 +22,11 @@ public record EventDetails(
     @Nullable Passthru passthru,
     Map<String, Object> attributes) {
 
-  /** Nothing given: what most messages have, shared. */
+  /** The shared instance for empty details. */
   public static final EventDetails DEFAULT =
       new EventDetails(null, null, -1, false, null, Map.of());
 
-  /** Makes details without a trust level. */
+  /** Creates details without a trust level. */
   public EventDetails(
       @Nullable Uri topic,
       @Nullable Discloser publisher,
@@ -36,7 +36,7 @@ public record EventDetails(
     this(topic, publisher, -1, retained, passthru, attributes);
   }
 
-  /** Returns {@link #DEFAULT} where there is nothing to tell. */
+  /** Creates details, or returns {@link #DEFAULT} if they are empty. */
   public static EventDetails of(
       @Nullable Uri topic,
       @Nullable Discloser publisher,
@@ -54,7 +54,7 @@ public record EventDetails(
         : new EventDetails(topic, publisher, trustlevel, retained, passthru, attributes);
   }
 
-  /** Returns these details with other attributes of payload passthru mode. */
+  /** Returns a copy with other payload passthru attributes. */
   public EventDetails withPassthru(@Nullable Passthru other) {
     return new EventDetails(topic, publisher, trustlevel, retained, other, attributes);
   }

@@ -6,7 +6,7 @@ import io.starling.wamp.uri.Uri;
  * HELLO: a client opens a session.
  *
  * @param realm the realm to join, or {@link #NO_REALM}
- * @param details what the client is, can and wants
+ * @param details the client's roles, identity and options
  */
 public record Hello(Uri realm, HelloDetails details) implements Message {
 

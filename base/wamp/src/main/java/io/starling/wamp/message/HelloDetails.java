@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The details of HELLO.
  *
- * @param roles the client's roles and features; unknown ones were ignored
+ * @param roles the client's roles and features, without unknown ones
  * @param agent the client's software, or null
- * @param authMethods the methods the client can do, in its order of preference; may be empty
- * @param authid who the client claims to be, or null
- * @param authrole the role it asks for, or null
- * @param authExtra what the methods need, may be empty
- * @param resume what the client wants of session resumption, or null
+ * @param authMethods the offered methods, in order of preference; may be empty
+ * @param authid the claimed identity, or null
+ * @param authrole the requested role, or null
+ * @param authExtra method-specific data; may be empty
+ * @param resume the session resumption request, or null
  * @param handover whether a stopping node may ask the client to move to another node
- * @param progress how the router shows that a large message is still moving
+ * @param progress how the router signals that a large message is still in transfer
  */
 public record HelloDetails(
     PeerRoles roles,
@@ -28,7 +28,7 @@ public record HelloDetails(
     boolean handover,
     TransferProgress progress) {
 
-  /** The details of a client that needs no signs of progress. */
+  /** Creates details without transfer progress. */
   public HelloDetails(
       PeerRoles roles,
       @Nullable String agent,
@@ -50,7 +50,7 @@ public record HelloDetails(
         TransferProgress.NONE);
   }
 
-  /** The details of a client that takes no part in a handover. */
+  /** Creates details without handover or transfer progress. */
   public HelloDetails(
       PeerRoles roles,
       @Nullable String agent,
@@ -67,49 +67,49 @@ public record HelloDetails(
     return new HelloDetails(roles, null, List.of(), null, null, Map.of(), null);
   }
 
-  /** Returns these details with the client's software. */
+  /** Returns a copy with another agent. */
   public HelloDetails withAgent(@Nullable String agent) {
     return new HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);
   }
 
-  /** Returns these details with the methods that the client can do. */
+  /** Returns a copy with other authentication methods. */
   public HelloDetails withAuthMethods(List<String> authMethods) {
     return new HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);
   }
 
-  /** Returns these details with who the client claims to be. */
+  /** Returns a copy with another authid. */
   public HelloDetails withAuthid(@Nullable String authid) {
     return new HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);
   }
 
-  /** Returns these details with the role that the client asks for. */
+  /** Returns a copy with another requested role. */
   public HelloDetails withAuthrole(@Nullable String authrole) {
     return new HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);
   }
 
-  /** Returns these details with what the methods need. */
+  /** Returns a copy with another {@code authextra}. */
   public HelloDetails withAuthExtra(Map<String, Object> authExtra) {
     return new HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);
   }
 
-  /** Returns these details with what the client wants of session resumption. */
+  /** Returns a copy with another resumption request. */
   public HelloDetails withResume(@Nullable ResumeRequest resume) {
     return new HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);
   }
 
-  /** Returns these details with whether a stopping node may ask the client to move. */
+  /** Returns a copy with handover enabled or disabled. */
   public HelloDetails withHandover(boolean handover) {
     return new HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);
   }
 
-  /** Returns these details with the signs of progress that the client wants. */
+  /** Returns a copy with another transfer progress mode. */
   public HelloDetails withProgress(TransferProgress progress) {
     return new HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);

@@ -3,10 +3,10 @@ package io.starling.wamp.message;
 /** The range of WAMP ids (WAMP, "IDs"). */
 public final class Ids {
 
-  /** The least id. */
+  /** The smallest id. */
   public static final long MIN = 1;
 
-  /** The greatest id, 2^53. */
+  /** The largest id, 2^53. */
   public static final long MAX = 1L << 53;
 
   private Ids() {}
@@ -16,7 +16,7 @@ public final class Ids {
     return id >= MIN && id <= MAX;
   }
 
-  /** Returns the id that follows in a session-scoped sequence: after 2^53 comes 1 again. */
+  /** Returns the next id in a session-scoped sequence, which wraps from 2^53 to 1. */
   public static long next(long id) {
     return id == MAX ? MIN : id + 1;
   }

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The details of INVOCATION.
  *
- * @param procedure the procedure called, null when the registration says it
- * @param caller who called, or null when not disclosed
- * @param trustlevel how far the realm trusts who called, -1 when it does not say
- * @param receiveProgress whether progressive results are welcome
+ * @param procedure the procedure called, or null if it equals the registration's
+ * @param caller the caller, or null if not disclosed
+ * @param trustlevel the caller's trust level, or -1 if the realm assigns none
+ * @param receiveProgress whether the caller accepts progressive results
  * @param progress whether more chunks follow
- * @param timeoutMillis the time limit that the callee shall keep, 0 for none
+ * @param timeoutMillis the timeout that the callee must enforce, 0 for none
  * @param passthru payload passthru attributes, or null
  * @param attributes custom attributes ({@code _...} and {@code x_...}), usually empty
  */
@@ -26,11 +26,11 @@ public record InvocationDetails(
     @Nullable Passthru passthru,
     Map<String, Object> attributes) {
 
-  /** Nothing given: what most messages have, shared. */
+  /** The shared instance for empty details. */
   public static final InvocationDetails DEFAULT =
       new InvocationDetails(null, null, -1, false, false, 0, null, Map.of());
 
-  /** Returns {@link #DEFAULT} where there is nothing to tell. */
+  /** Creates details, or returns {@link #DEFAULT} if they are empty. */
   public static InvocationDetails of(
       @Nullable Uri procedure,
       @Nullable Discloser caller,
@@ -60,7 +60,7 @@ public record InvocationDetails(
             attributes);
   }
 
-  /** Returns these details with other attributes of payload passthru mode. */
+  /** Returns a copy with other payload passthru attributes. */
   public InvocationDetails withPassthru(@Nullable Passthru other) {
     return new InvocationDetails(
         procedure, caller, trustlevel, receiveProgress, progress, timeoutMillis, other, attributes);

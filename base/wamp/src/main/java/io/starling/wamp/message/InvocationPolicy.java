@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 public enum InvocationPolicy {
   /** One callee only. */
   SINGLE("single"),
-  /** Each in turn. */
+  /** Each callee in turn. */
   ROUNDROBIN("roundrobin"),
-  /** Any, uniformly. */
+  /** A uniformly random callee. */
   RANDOM("random"),
-  /** The oldest. */
+  /** The callee that registered first. */
   FIRST("first"),
-  /** The youngest. */
+  /** The callee that registered last. */
   LAST("last"),
   /** By consistent hash of the call's {@code rkey}, so that a key sticks to a callee. */
   JUMP_CONSISTENT_HASH("jump_consistent_hash"),

@@ -1,11 +1,11 @@
 package io.starling.wamp.message;
 
 /**
- * A WAMP message: one record per message type, its components in wire order (WAMP, "Messages").
+ * A WAMP message: one record per message type, with components in wire order (WAMP, "Messages").
  *
- * <p>Messages are immutable values. A message with a {@link Payload} borrows the payload's buffer:
- * who keeps such a message beyond the call that handed it over must {@link Payload#retain() retain}
- * or {@link Payload#copy() copy} the payload.
+ * <p>Messages are immutable values, but a {@link Payload} borrows its buffer. Code that keeps a
+ * message beyond the call that delivered it must {@link Payload#retain() retain} or {@link
+ * Payload#copy() copy} the payload.
  */
 public sealed interface Message
     permits Hello,

@@ -3,7 +3,7 @@ package io.starling.wamp.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message types of WAMP, and one of ours, with their codes and who may send them (WAMP,
+ * The WAMP message types and one Starling extension, with their codes and permitted senders (WAMP,
  * "Message Codes").
  */
 public enum MessageType {
@@ -31,7 +31,7 @@ public enum MessageType {
   INVOCATION(68, Sender.ROUTER),
   INTERRUPT(69, Sender.ROUTER),
   YIELD(70, Sender.CLIENT),
-  /** Only between peers that have agreed upon it; WAMP leaves codes from 256 to implementations. */
+  /** An extension that peers must negotiate. WAMP leaves codes from 256 to implementations. */
   RECEIVED(256, Sender.BOTH);
 
   private enum Sender {
@@ -56,14 +56,14 @@ public enum MessageType {
     this.sender = sender;
   }
 
-  /** Returns the first element of such a message, 1 to 70 or 256. */
+  /** Returns the message's first element, 1 to 70 or 256. */
   public int code() {
     return code;
   }
 
   /**
-   * Returns whether it belongs to the session that it is sent in, and is counted and sent again
-   * when the session is resumed; others begin or end a session, or only one connection of it.
+   * Returns whether session resumption counts and replays this type. The other types open or close
+   * a session, or concern only one connection.
    */
   public boolean isOfSession() {
     return code >= ERROR.code && this != RECEIVED;
@@ -79,7 +79,7 @@ public enum MessageType {
     return sender != Sender.CLIENT;
   }
 
-  /** Returns the type with a code, or null when WAMP has none; any code may be asked for. */
+  /** Returns the type with a code, or null for any other number. */
   public static @Nullable MessageType of(long code) {
     return code < 0 || code >= BY_CODE.length ? null : BY_CODE[(int) code];
   }

@@ -9,11 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The application payload of a message: its {@code Arguments} and {@code ArgumentsKw}.
  *
- * <p>A router never looks inside: what it received is an {@link EncodedPayload}, two slices of the
- * received bytes. What a router or client says itself is a {@link ValuePayload}.
+ * <p>A router does not parse a received payload, which is an {@link EncodedPayload}: two slices of
+ * the received bytes. A payload that a router or client creates is a {@link ValuePayload}.
  *
- * <p>Empty arguments are no arguments: {@code []}, {@code {}} and their absence are one (WAMP,
- * "Arguments").
+ * <p>Empty and absent arguments are equivalent (WAMP, "Arguments").
  */
 public sealed interface Payload permits EncodedPayload, ValuePayload {
 
@@ -42,28 +41,25 @@ public sealed interface Payload permits EncodedPayload, ValuePayload {
    */
   int size();
 
-  /**
-   * Returns the number of bytes that keeping this payload pins in memory; 0 where that is not
-   * known.
-   */
+  /** Returns the bytes of memory that this payload pins, or 0 if unknown. */
   int pinnedBytes();
 
-  /** Keeps the bytes beyond the present call; each retain needs one {@link #release()}. */
+  /** Keeps the bytes valid beyond the current call. Each retain needs one {@link #release()}. */
   Payload retain();
 
-  /** Gives the bytes up. */
+  /** Releases one reference to the bytes. */
   void release();
 
   /**
-   * Returns a payload that pins no more than about twice its own size, to be kept for long: itself,
-   * retained, when it already fills at least half of its buffer, else a copy of exact size. The
-   * caller owns the result and releases it.
+   * Returns a payload for long-term storage, which pins at most about twice its own size. It is
+   * this payload, retained, if that fills at least half of its buffer, and otherwise an exact copy.
+   * The caller must release it.
    */
   Payload copy();
 
   /**
-   * Returns a payload of these arguments that pins exactly its own size and that nobody needs to
-   * release: to be kept by many threads until nobody refers to it.
+   * Returns a garbage-collected payload that pins exactly its own size. Threads can share it, and
+   * need not release it.
    */
   Payload onHeap();
 }

@@ -75,15 +75,15 @@ public final class PeerRoles {
     return toDict().toString();
   }
 
-  /** Collects an announcement. */
+  /** Builds a set of roles and features. */
   public static final class Builder {
 
     private final long[] features = new long[Role.values().length];
 
-    /** Makes an announcement of no role. */
+    /** Creates a builder without roles. */
     public Builder() {}
 
-    /** Adds a role with features; adding to a role that is there is fine. */
+    /** Adds a role with features, or adds features to an existing role. */
     public Builder add(Role role, Feature... announced) {
       features[role.index()] |= PRESENT;
       for (Feature feature : announced) {

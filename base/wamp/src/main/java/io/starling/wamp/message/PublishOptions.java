@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of PUBLISH.
  *
- * @param acknowledge whether PUBLISHED or ERROR is wanted
- * @param excludeMe whether the publisher is left out; the default is true
- * @param discloseMe whether subscribers shall be told who published
- * @param retain whether the event shall be kept for later subscribers
+ * @param acknowledge whether the router must reply with PUBLISHED or ERROR
+ * @param excludeMe whether the publisher is excluded; the default is true
+ * @param discloseMe whether to disclose the publisher to subscribers
+ * @param retain whether to retain the event for later subscribers
  * @param receivers the black and white lists
  * @param passthru payload passthru attributes, or null
  * @param attributes custom attributes ({@code _...} and {@code x_...}), usually empty
@@ -25,7 +25,7 @@ public record PublishOptions(
     Map<String, Object> attributes,
     boolean hidesMe) {
 
-  /** Nothing given: what most messages have, shared. */
+  /** The shared instance for empty options. */
   public static final PublishOptions DEFAULT =
       new PublishOptions(false, true, false, false, Receivers.ALL, null, Map.of());
 
@@ -41,25 +41,25 @@ public record PublishOptions(
     this(acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, false);
   }
 
-  /** Returns these options with or without the wish for an answer. */
+  /** Returns a copy with {@code acknowledge} set or cleared. */
   public PublishOptions withAcknowledge(boolean acknowledge) {
     return new PublishOptions(
         acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 
-  /** Returns these options with the publisher left out or not. */
+  /** Returns a copy with {@code exclude_me} set or cleared. */
   public PublishOptions withExcludeMe(boolean excludeMe) {
     return new PublishOptions(
         acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 
-  /** Returns these options with or without the wish that subscribers are told who published. */
+  /** Returns a copy with {@code disclose_me} set or cleared. */
   public PublishOptions withDiscloseMe(boolean discloseMe) {
     return new PublishOptions(
         acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 
-  /** Returns these options with or without the wish that the event is kept. */
+  /** Returns a copy with {@code retain} set or cleared. */
   public PublishOptions withRetain(boolean retain) {
     return new PublishOptions(
         acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);

@@ -6,9 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may receive a publication: the black and white lists of PUBLISH (WAMP, "Subscriber Black- and
- * Whitelisting"). A list that is null was absent; an empty one was present: {@code eligible: []}
- * reaches nobody.
+ * The black and white lists of PUBLISH (WAMP, "Subscriber Black- and Whitelisting"). A null list is
+ * absent, which differs from an empty one: {@code eligible: []} reaches no subscriber.
  *
  * @param exclude session ids
  * @param excludeAuthid authids
@@ -25,10 +24,10 @@ public record Receivers(
     @Nullable Set<String> eligibleAuthid,
     @Nullable Set<String> eligibleAuthrole) {
 
-  /** No list at all: everybody may receive. */
+  /** No lists, so that every subscriber is included. */
   public static final Receivers ALL = new Receivers(null, null, null, null, null, null);
 
-  /** Everybody but for one session. */
+  /** Excludes only one session. */
   public static Receivers exceptFor(long session) {
     return new Receivers(Set.of(session), null, null, null, null, null);
   }

@@ -8,10 +8,10 @@ import java.util.Map;
  * The options of REGISTER.
  *
  * @param match how the procedure is matched
- * @param invoke which callee of several is invoked
- * @param discloseCaller whether the callee wants to be told who called
- * @param forwardTimeout whether the callee keeps the time limit of calls itself
- * @param concurrency the most open invocations of this callee, 0 for no limit
+ * @param invoke the policy that picks one of several callees
+ * @param discloseCaller whether to disclose callers to the callee
+ * @param forwardTimeout whether the callee enforces call timeouts itself
+ * @param concurrency the callee's maximum number of open invocations, 0 for no limit
  * @param attributes custom attributes ({@code _...} and {@code x_...}), usually empty
  * @param hidesCaller whether {@code disclose_caller} is false rather than absent
  */
@@ -30,7 +30,7 @@ public record RegisterOptions(
   /** Kept among the attributes, which reach other nodes. */
   private static final String FORCE = "force_reregister";
 
-  /** Nothing given: what most messages have, shared. */
+  /** The shared instance for empty options. */
   public static final RegisterOptions DEFAULT =
       new RegisterOptions(MatchPolicy.EXACT, InvocationPolicy.SINGLE, false, false, 0, Map.of());
 
@@ -72,19 +72,19 @@ public record RegisterOptions(
     return withAttributes(Copies.ofMap(changed));
   }
 
-  /** Returns these options with another way to match. */
+  /** Returns a copy with another match policy. */
   public RegisterOptions withMatch(MatchPolicy match) {
     return new RegisterOptions(
         match, invoke, discloseCaller, forwardTimeout, concurrency, attributes, hidesCaller);
   }
 
-  /** Returns these options with another choice of the callee. */
+  /** Returns a copy with another invocation policy. */
   public RegisterOptions withInvoke(InvocationPolicy invoke) {
     return new RegisterOptions(
         match, invoke, discloseCaller, forwardTimeout, concurrency, attributes, hidesCaller);
   }
 
-  /** Returns these options with or without the wish to be told who called. */
+  /** Returns a copy with {@code disclose_caller} set or cleared. */
   public RegisterOptions withDiscloseCaller(boolean discloseCaller) {
     return new RegisterOptions(
         match, invoke, discloseCaller, forwardTimeout, concurrency, attributes, hidesCaller);
@@ -96,13 +96,13 @@ public record RegisterOptions(
         match, invoke, discloseCaller, forwardTimeout, concurrency, attributes, hidesCaller);
   }
 
-  /** Returns these options with the time limit of calls kept by the callee or not. */
+  /** Returns a copy with {@code forward_timeout} set or cleared. */
   public RegisterOptions withForwardTimeout(boolean forwardTimeout) {
     return new RegisterOptions(
         match, invoke, discloseCaller, forwardTimeout, concurrency, attributes, hidesCaller);
   }
 
-  /** Returns these options with another bound of open invocations. */
+  /** Returns a copy with another limit on open invocations. */
   public RegisterOptions withConcurrency(int concurrency) {
     return new RegisterOptions(
         match, invoke, discloseCaller, forwardTimeout, concurrency, attributes, hidesCaller);

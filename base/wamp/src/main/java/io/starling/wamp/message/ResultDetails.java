@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResultDetails(boolean progress, @Nullable Passthru passthru) {
 
-  /** Nothing given: what most messages have, shared. */
+  /** The shared instance for empty details. */
   public static final ResultDetails DEFAULT = new ResultDetails(false, null);
 
   private static final ResultDetails PROGRESS = new ResultDetails(true, null);
 
-  /** Returns a shared object where there are no passthru attributes. */
+  /** Returns a shared instance if there are no passthru attributes. */
   public static ResultDetails of(boolean progress, @Nullable Passthru passthru) {
     if (passthru != null) {
       return new ResultDetails(progress, passthru);

@@ -22,8 +22,8 @@ public enum Role {
     return wireName;
   }
 
-  /** The place in arrays with one element per role. */
-  @SuppressWarnings("EnumOrdinal") // any distinct places will do
+  /** The index in arrays with one element per role. */
+  @SuppressWarnings("EnumOrdinal") // Any distinct indexes work.
   int index() {
     return ordinal();
   }

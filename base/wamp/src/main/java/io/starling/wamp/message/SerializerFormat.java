@@ -18,7 +18,7 @@ public enum SerializerFormat {
     this.text = text;
   }
 
-  /** Returns the name in subprotocols: {@code json} of {@code wamp.2.json}. */
+  /** Returns the name in subprotocols, such as {@code json} in {@code wamp.2.json}. */
   public String wireName() {
     return wireName;
   }

@@ -40,7 +40,7 @@ public record SubscribeOptions(
   /** The option that leaves out the retained events that the history is about to deliver. */
   public static final String RETAINED_ONCE = "x_retained_once";
 
-  /** Nothing given: what most messages have, shared. */
+  /** The shared instance for empty options. */
   public static final SubscribeOptions DEFAULT =
       new SubscribeOptions(MatchPolicy.EXACT, false, Map.of());
 
@@ -59,7 +59,7 @@ public record SubscribeOptions(
     return has(GAPS);
   }
 
-  /** Returns whether an {@code x_} option is set, also if its name lacks the x, as in wampy. */
+  /** Returns whether an {@code x_} option is set, even without its x, as wampy sends it. */
   public boolean has(String option) {
     return !attributes.isEmpty() && (isSet(option) || isSet(option.substring(1)));
   }
@@ -73,12 +73,12 @@ public record SubscribeOptions(
     return Boolean.TRUE.equals(attributes.get(option));
   }
 
-  /** Returns these options with another way to match. */
+  /** Returns a copy with another match policy. */
   public SubscribeOptions withMatch(MatchPolicy match) {
     return new SubscribeOptions(match, getRetained, attributes);
   }
 
-  /** Returns these options with or without the wish for retained events. */
+  /** Returns a copy with {@code get_retained} set or cleared. */
   public SubscribeOptions withGetRetained(boolean getRetained) {
     return new SubscribeOptions(match, getRetained, attributes);
   }

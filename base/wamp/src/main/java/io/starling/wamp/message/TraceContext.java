@@ -8,21 +8,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of a message in a trace (W3C, "Trace Context"). It travels in headers of HTTP and
- * Kafka, and between clients among the custom attributes of their messages.
+ * A message's W3C Trace Context. It travels in HTTP and Kafka headers, and between clients in the
+ * custom attributes of their messages.
  *
  * @param parent the header {@code traceparent}: version, trace, span and flags
  * @param state the header {@code tracestate}, or null
  */
 public record TraceContext(String parent, @Nullable String state) {
 
-  /** The header that says where the message belongs. */
+  /** The header with the trace id and the parent span. */
   public static final String PARENT = "traceparent";
 
-  /** The header with what vendors add. */
+  /** The header with vendor-specific data. */
   public static final String STATE = "tracestate";
 
-  /** The one attribute that Autobahn|Python passes on both ways; WAMP does not have it. */
+  /** The only attribute that Autobahn|Python passes in both directions. It is not in WAMP. */
   public static final String TRANSACTION_HASH = "transaction_hash";
 
   private static final int PARENT_LENGTH = 55;
@@ -33,9 +33,9 @@ public record TraceContext(String parent, @Nullable String state) {
   private static final Pattern STATES = Pattern.compile("[ -~]{1,512}");
 
   /**
-   * Returns the context that headers have; null when there is no valid parent.
+   * Reads the context from headers, or returns null if they have no valid parent.
    *
-   * @param headers returns the value of one by its name
+   * @param headers returns a header's value by its name
    */
   public static @Nullable TraceContext of(Function<String, ? extends @Nullable Object> headers) {
     return of(headers.apply(PARENT), headers.apply(STATE));
@@ -58,10 +58,10 @@ public record TraceContext(String parent, @Nullable String state) {
   }
 
   /**
-   * Returns a context of its parts.
+   * Creates a context from its parts.
    *
    * @param traceId 32 hexadecimal digits
-   * @param spanId 16 of them
+   * @param spanId 16 hexadecimal digits
    * @param isSampled whether the trace is recorded
    */
   public static TraceContext of(
@@ -82,17 +82,17 @@ public record TraceContext(String parent, @Nullable String state) {
     return other != null ? other : of(attributes.get(TRANSACTION_HASH), null);
   }
 
-  /** Returns the id that all have that belongs to the trace. */
+  /** Returns the trace id. */
   public String traceId() {
     return parent.substring(3, 35);
   }
 
-  /** Returns the id of the work that the message follows from. */
+  /** Returns the id of the message's parent span. */
   public String spanId() {
     return parent.substring(36, 52);
   }
 
-  /** Returns whether those who record traces record this one. */
+  /** Returns whether the sampled flag is set. */
   public boolean isSampled() {
     return (Character.digit(parent.charAt(PARENT_LENGTH - 1), 16) & 1) != 0;
   }
@@ -105,7 +105,7 @@ public record TraceContext(String parent, @Nullable String state) {
     return all;
   }
 
-  /** Tells the headers, by name and value. */
+  /** Passes each header's name and value to a consumer. */
   public void forEach(BiConsumer<String, String> header) {
     header.accept(PARENT, parent);
     if (state != null) {

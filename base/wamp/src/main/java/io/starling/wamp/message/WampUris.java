@@ -23,10 +23,10 @@ public final class WampUris {
   /** No session of the realm has this id, or it is the caller's own. */
   public static final Uri NO_SUCH_SESSION = Uri.of("wamp.error.no_such_session");
 
-  /** Arguments that a procedure cannot take. */
+  /** A procedure's arguments are invalid. */
   public static final Uri INVALID_ARGUMENT = Uri.of("wamp.error.invalid_argument");
 
-  /** A callee failed in a way that it has no valid URI for. */
+  /** A callee failed without a valid error URI. */
   public static final Uri RUNTIME_ERROR = Uri.of("wamp.error.runtime_error");
 
   /** A call was cancelled, or its callee's session left. */
@@ -47,7 +47,7 @@ public final class WampUris {
   /** ABORT: the realm does not exist. */
   public static final Uri NO_SUCH_REALM = Uri.of("wamp.error.no_such_realm");
 
-  /** ABORT: the principal may not have the role asked for. */
+  /** ABORT: the principal is not allowed the requested role. */
   public static final Uri NO_SUCH_ROLE = Uri.of("wamp.error.no_such_role");
 
   /** ABORT: none of the offered methods is allowed. */
@@ -59,10 +59,10 @@ public final class WampUris {
   /** ABORT: the proof came late, or the authenticator failed. */
   public static final Uri AUTHENTICATION_FAILED = Uri.of("wamp.error.authentication_failed");
 
-  /** ABORT: the realm wants authentication and none was offered. */
+  /** ABORT: the realm requires authentication, and the client offered none. */
   public static final Uri AUTHENTICATION_REQUIRED = Uri.of("wamp.error.authentication_required");
 
-  /** A call passed its time limit. */
+  /** A call timed out. */
   public static final Uri TIMEOUT = Uri.of("wamp.error.timeout");
 
   /** An option has a value that this router does not allow. */
@@ -78,25 +78,25 @@ public final class WampUris {
   /** No callee of the registration can take the call. */
   public static final Uri NO_AVAILABLE_CALLEE = Uri.of("wamp.error.no_available_callee");
 
-  /** The node of the callee cannot be reached any more. */
+  /** The callee's node is no longer reachable. */
   public static final Uri NETWORK_FAILURE = Uri.of("wamp.error.network_failure");
 
   /** The callee did not announce a feature that the call needs. */
   public static final Uri FEATURE_NOT_SUPPORTED = Uri.of("wamp.error.feature_not_supported");
 
-  /** The router failed while handling the request: a bug of ours. */
+  /** A bug in the router failed the request. */
   public static final Uri INTERNAL_ERROR = Uri.of("starling.error.internal_error");
 
   /** A limit of this router is reached; WAMP has no URI for it. */
   public static final Uri LIMIT_EXCEEDED = Uri.of("starling.error.limit_exceeded");
 
-  /** More is sent in a second than allowed; WAMP has no URI for it. */
+  /** A rate limit is exceeded; WAMP has no URI for it. */
   public static final Uri RATE_LIMITED = Uri.of("starling.error.rate_limited");
 
   /** Starling: a topic has no durable history. */
   public static final Uri NO_SUCH_HISTORY = Uri.of("starling.error.no_such_history");
 
-  /** Starling: an event that somebody wants to go on from is not in the history any more. */
+  /** Starling: the event to continue from is no longer in the history. */
   public static final Uri EVENTS_FORGOTTEN = Uri.of("starling.error.events_forgotten");
 
   /** The topic's retained value, or its removal, has a higher revision than the publication. */
@@ -105,7 +105,7 @@ public final class WampUris {
   /** The publication has taken effect, but is not stored as promised yet. */
   public static final Uri DEFERRED = Uri.of("starling.error.deferred");
 
-  /** ABORT: the session that a client wants to go on with cannot be; a new one can be opened. */
+  /** ABORT: the session cannot be resumed, but the client can open a new one. */
   public static final Uri NOT_RESUMABLE = Uri.of("starling.error.not_resumable");
 
   /** GOODBYE: the router shuts down. */
@@ -126,7 +126,7 @@ public final class WampUris {
   /** GOODBYE: the answer to a GOODBYE. */
   public static final Uri GOODBYE_AND_OUT = Uri.of("wamp.close.goodbye_and_out");
 
-  /** GOODBYE: somebody ended the session. */
+  /** GOODBYE: the session was killed. */
   public static final Uri KILLED = Uri.of("wamp.close.killed");
 
   /** GOODBYE: the client logs out. */

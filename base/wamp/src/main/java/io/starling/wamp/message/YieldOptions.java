@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record YieldOptions(boolean progress, @Nullable Passthru passthru) {
 
-  /** Nothing given: what most messages have, shared. */
+  /** The shared instance for empty options. */
   public static final YieldOptions DEFAULT = new YieldOptions(false, null);
 
   private static final YieldOptions PROGRESS = new YieldOptions(true, null);
 
-  /** Returns a shared object where there are no passthru attributes. */
+  /** Returns a shared instance if there are no passthru attributes. */
   public static YieldOptions of(boolean progress, @Nullable Passthru passthru) {
     if (passthru != null) {
       return new YieldOptions(progress, passthru);

@@ -1,11 +1,10 @@
 /**
- * WAMP messages: one record per type, typed options and details, payloads that are never looked
- * into.
+ * WAMP messages: one record per type, with typed options and details, and opaque payloads.
  *
  * <p>Start here: {@link io.starling.wamp.message.Message}, {@link
  * io.starling.wamp.message.MessageType}, {@link io.starling.wamp.message.Payload}.
  *
- * <p>Threads: everything here is immutable; the buffer behind an {@link
+ * <p>Threads: everything here is immutable; the buffer of an {@link
  * io.starling.wamp.message.EncodedPayload} is reference counted.
  */
 @NullMarked

@@ -5,8 +5,8 @@ import io.starling.wamp.message.Received;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the messages of a session that came from the other side, and says when to acknowledge
- * them: after each 64 messages or about 64 KiB, whichever comes first.
+ * Counts a session's received messages, and decides when to acknowledge them: after 64 messages or
+ * about 64 KiB, whichever comes first.
  *
  * <p>Threads: belongs to one thread at a time.
  */
@@ -15,7 +15,7 @@ public final class ReceivedMessages {
   private static final int MESSAGES_MAX = 64;
   private static final long BYTES_MAX = 64 << 10;
 
-  /** What a message counts beside its payload. */
+  /** A message's assumed size without its payload. */
   private static final long ENVELOPE_BYTES = 64;
 
   private long count;
@@ -29,12 +29,12 @@ public final class ReceivedMessages {
     return count;
   }
 
-  /** Counts a message; returns what to send now, mostly nothing. */
+  /** Counts a message. Returns the acknowledgement to send, or null if none is due. */
   public @Nullable Received add(Message message) {
     return add(message.payload().size());
   }
 
-  /** Counts a message with a payload of some bytes, as {@link #add(Message)}. */
+  /** Like {@link #add(Message)}, given the payload's size in bytes. */
   public @Nullable Received add(int payload) {
     count++;
     messagesUntold++;
@@ -42,7 +42,7 @@ public final class ReceivedMessages {
     return messagesUntold < MESSAGES_MAX && bytesUntold < BYTES_MAX ? null : tell();
   }
 
-  /** Returns how many messages have come, to be sent now. */
+  /** Returns an acknowledgement of all messages, which the caller must send. */
   public Received tell() {
     messagesUntold = 0;
     bytesUntold = 0;

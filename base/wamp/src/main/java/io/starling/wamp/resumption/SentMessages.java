@@ -7,14 +7,14 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * The messages of a session that were sent and that the other side has not acknowledged, numbered
- * from 1. When they are too many the oldest are forgotten.
+ * The replay buffer of a session's unacknowledged messages, numbered from 1. It evicts the oldest
+ * messages when it is full.
  *
  * <p>Threads: belongs to one thread at a time.
  */
 public final class SentMessages {
 
-  /** What keeping a message costs beside its bytes. */
+  /** The memory overhead of each kept message. */
   private static final long MESSAGE_BYTES = 64;
 
   private final long bytesMax;
@@ -23,12 +23,12 @@ public final class SentMessages {
   private long acknowledged;
   private long bytes;
 
-  /** Makes an empty collection that keeps so many bytes at most. */
+  /** Creates an empty buffer with a size limit in bytes. */
   public SentMessages(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** Returns what a message costs as long as it is kept, in bytes. */
+  /** Returns the bytes that a kept message counts for. */
   public static long cost(EncodedMessage message) {
     return MESSAGE_BYTES + message.length();
   }
@@ -38,7 +38,7 @@ public final class SentMessages {
     return forgotten + kept.size();
   }
 
-  /** Returns the number of the last message that is not kept any more. */
+  /** Returns the number of the last message that was acknowledged or evicted. */
   public long forgotten() {
     return forgotten;
   }
@@ -58,26 +58,26 @@ public final class SentMessages {
     return bytes;
   }
 
-  /** Returns whether a message can be kept without forgetting others. */
+  /** Returns whether a message fits without evicting others. */
   public boolean hasRoomFor(EncodedMessage message) {
     return bytes + cost(message) <= bytesMax;
   }
 
-  /** Adds a message; the oldest that do not fit any more, or even itself, are forgotten. */
+  /** Adds a message, and evicts the oldest until the rest fit. That can include this message. */
   public void add(EncodedMessage message) {
     kept.add(message);
     bytes += cost(message);
     shrinkTo(bytesMax);
   }
 
-  /** Evicts the oldest messages until the rest cost at most so many bytes. */
+  /** Evicts the oldest messages until the rest take at most {@code limit} bytes. */
   public void shrinkTo(long limit) {
     while (bytes > limit) {
       forgetOldest();
     }
   }
 
-  /** Forgets the messages up to a number, which the other side has got. */
+  /** Removes the messages up to a number, which the peer has received. */
   public void acknowledge(long number) {
     if (number > last()) {
       throw new IllegalArgumentException(
@@ -104,7 +104,7 @@ public final class SentMessages {
     kept.forEach(visitor);
   }
 
-  /** Forgets all. */
+  /** Removes all messages, as if they were acknowledged. */
   public void clear() {
     acknowledge(last());
   }

@@ -8,7 +8,7 @@ public enum MatchPolicy {
   EXACT("exact"),
   /** The URI starts with the pattern, compared as strings. */
   PREFIX("prefix"),
-  /** As many components, each empty in the pattern or equal. */
+  /** The URI has as many components as the pattern, and equals each non-empty one. */
   WILDCARD("wildcard"),
   /**
    * An MQTT topic filter, as described in {@link TopicFilters}. Only grants and the subscriptions

@@ -84,7 +84,7 @@ public final class Uri implements Comparable<Uri> {
     return new Uri(bytes, new String(bytes, StandardCharsets.UTF_8), hash(bytes, 0, bytes.length));
   }
 
-  /** Returns the hash that {@link #hashCode()} has for a URI of these bytes: eight at a time. */
+  /** Returns the {@link #hashCode()} of a URI with these bytes. It hashes eight bytes at a time. */
   public static int hash(byte[] bytes, int index, int length) {
     long h = length;
     int i = index;
@@ -105,8 +105,8 @@ public final class Uri implements Comparable<Uri> {
   }
 
   /**
-   * Returns whether this URI satisfies a rule; constant time, the answer was computed at creation.
-   * The rules do not bound the length: see {@link #length()}.
+   * Returns whether this URI satisfies a rule, from a precomputed result. The rules do not limit
+   * the length; see {@link #length()}.
    */
   public boolean isValid(UriRule rule) {
     return (validity & rule.mask()) != 0;

@@ -3,11 +3,11 @@ package io.starling.wamp.uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the bytes of URIs into {@link Uri} objects without making a new one for a URI that was seen
- * lately: the hot path then allocates nothing and checks no rule.
+ * Interns recently seen {@link Uri} objects by their bytes, so that the hot path neither allocates
+ * nor validates.
  *
- * <p>The cache is a table of fixed size in which a newer URI replaces an older one of the same
- * place, so what peers send cannot make it grow. One instance belongs to one thread.
+ * <p>The table has a fixed size, and a new URI replaces the one in its slot, so peers cannot make
+ * it grow. An instance belongs to one thread.
  */
 public final class UriCache {
 
@@ -17,9 +17,9 @@ public final class UriCache {
   private final int mask;
 
   /**
-   * Makes an empty cache.
+   * Creates an empty cache.
    *
-   * @param capacity the number of URIs kept at most; rounded up to a power of two, 2 to 2^20
+   * @param capacity the maximum number of URIs, 2 to 2^20; rounded up to a power of two
    */
   public UriCache(int capacity) {
     if (capacity < 2 || capacity > 1 << 20) {

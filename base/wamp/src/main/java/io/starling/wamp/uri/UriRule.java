@@ -1,8 +1,8 @@
 package io.starling.wamp.uri;
 
 /**
- * The rules that a URI or pattern can be held against (WAMP, section "URIs"): who is loose forbids
- * white space, {@code #} and control characters; who is strict allows {@code [0-9a-z_]} only.
+ * The validation rules for URIs and patterns (WAMP, section "URIs"). Loose rules forbid white
+ * space, {@code #} and control characters. Strict rules allow only {@code [0-9a-z_]}.
  */
 public enum UriRule {
   /** A concrete URI: no empty component. */

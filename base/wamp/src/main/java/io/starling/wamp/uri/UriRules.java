@@ -1,8 +1,8 @@
 package io.starling.wamp.uri;
 
 /**
- * The URI rules as one scan over the text: regular expressions overflow the stack at some thousand
- * components and accept a trailing line feed.
+ * Validates URIs in one scan. A regular expression would overflow the stack at a few thousand
+ * components, and would accept a trailing line feed.
  */
 final class UriRules {
 
