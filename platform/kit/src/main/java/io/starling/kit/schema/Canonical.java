@@ -9,12 +9,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a string that is equal for values that JSON Schema calls equal. Unlike lists and maps,
- * strings stay fast in a hash set when their hashes collide.
+ * Encodes a value as a string, so that values that JSON Schema considers equal have equal strings.
+ * Unlike lists and maps, strings stay fast in a hash set when their hashes collide.
  */
 final class Canonical {
 
-  /** About what a string in a collection takes besides its characters. */
+  /** Estimated overhead of a string in a collection, in bytes. */
   static final int ENTRY_SIZE = 64;
 
   private static final int DECIMAL_WORK = 64;

@@ -4,20 +4,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one check against a schema may take. Others choose the schema and the value, and a short
- * schema can make much work of a short value. Memory is counted in bytes, and work in units of a
- * few nanoseconds.
+ * The memory and work limits of one validation. Schema and value are untrusted, and even short ones
+ * can cause much work. Memory is counted in bytes, and work in units of a few nanoseconds.
  *
- * <p>Threads: belongs to one at a time.
+ * <p>Threads: one at a time.
  */
 public final class CheckBudget {
 
-  /** Of the check that a thread is at. */
+  /** The current thread's budget. */
   private static final ScopedValue<CheckBudget> PRESENT = ScopedValue.newInstance();
 
   /**
-   * The work of applying one schema, where a memory limit is the only limit of work. At the usual
-   * price, a check would create several times that limit in garbage before it is refused.
+   * The cost of applying one schema when the memory limit also limits the work. At the usual cost,
+   * a check would allocate several times that limit in garbage before it is refused.
    */
   private static final int SCHEMA_WORK_IN_BYTES = 32;
 
@@ -27,10 +26,10 @@ public final class CheckBudget {
   private long workLeft;
 
   /**
-   * Makes one that nothing was taken of.
+   * Creates a budget with one limit for both memory and work.
    *
    * @param size in bytes
-   * @param end what is thrown when it takes more
+   * @param end creates the exception for an exceeded limit
    */
   public CheckBudget(long size, Supplier<RuntimeException> end) {
     this(size, size, end);
@@ -49,7 +48,7 @@ public final class CheckBudget {
   }
 
   /**
-   * Returns a budget whose end is an {@link IllegalArgumentException}.
+   * Returns a budget that throws {@link IllegalArgumentException} when it is used up.
    *
    * @param key the setting that the error names
    * @param reached runs when the budget is used up
@@ -77,7 +76,7 @@ public final class CheckBudget {
     return PRESENT.get();
   }
 
-  /** Does something that may take as much. */
+  /** Runs work with this as the thread's budget. */
   public <T extends @Nullable Object> T run(Supplier<T> work) {
     return ScopedValue.where(PRESENT, this).call(work::get);
   }
@@ -90,7 +89,7 @@ public final class CheckBudget {
     }
   }
 
-  /** Returns memory that was taken. */
+  /** Refunds charged memory. */
   void release(long size) {
     left += size;
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param expected the failed keyword, or the types and values that a union's alternatives allow
  * @param missing the name of a required field
- * @param path leads to the value; null for the value at hand
+ * @param path the path to the value; null for the current value
  * @param rulesOut whether the value has another type or tag, so its sender meant another
  *     alternative
  * @param next another failure of the same value, if the evaluation lists several
@@ -37,7 +37,7 @@ record Failure(
   }
 
   /**
-   * A step towards the value.
+   * A path segment.
    *
    * @param key a field's name or an index; null if the value is a field's name
    * @param isPublic false for a name that only the payload contains
@@ -49,9 +49,7 @@ record Failure(
     return new Failure(List.of(new Keyword(schema, keyword)), found, null, null, rulesOut, null);
   }
 
-  /**
-   * Returns a missing field, which the presence of the field {@code cause} may have made required.
-   */
+  /** Reports a missing field. {@code cause} is the field that made it required, if any. */
   static Failure ofMissing(CompiledSchema schema, String name, @Nullable String cause) {
     return new Failure(
         List.of(new Keyword(schema, "required", cause)), ValueType.OBJECT, name, null, false, null);
@@ -73,7 +71,7 @@ record Failure(
     return path == null ? 0 : path.depth;
   }
 
-  /** Returns this failure as the enclosing object or array sees it. */
+  /** Prefixes the path with a key of the enclosing object or array. */
   Failure under(@Nullable Object key, boolean isPublic) {
     return new Failure(
         expected,

@@ -6,33 +6,33 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A regular expression that somebody has written into a schema. All of its steps where a text may
- * be are followed at once, so that each character is looked at once, however the expression
- * repeats. {@link PatternReader} says what it may have.
+ * A regular expression from an untrusted schema, matched without backtracking. It simulates an NFA,
+ * so each character is read once, however the expression repeats. {@link PatternReader} defines the
+ * syntax.
  *
  * <p>Threads: safe for all.
  */
 final class LinearPattern {
 
-  /** What an expression has a text do, and where it goes on then. */
+  /** An NFA instruction. */
   sealed interface Step {
 
-    /** Takes a character, and goes on at the next step. */
+    /** Consumes one character. */
     record Take(Characters allowed) implements Step {}
 
-    /** Goes on at two steps that are so many further. */
+    /** Branches to two steps, given as relative offsets. */
     record Fork(int one, int other) implements Step {}
 
-    /** Goes on at the next step where something holds. */
+    /** Continues only if a condition holds. */
     record Where(Condition condition) implements Step {}
   }
 
-  /** What may hold at a place of a text. */
+  /** A zero-width assertion. */
   interface Condition {
     boolean holds(String text, int at);
   }
 
-  /** A character, or a class of them; the first 128 as bits. */
+  /** A character class, with ASCII as a bit set. */
   record Characters(long low, long high, Predicate<String> others) {
 
     static Characters of(Pattern pattern) {
@@ -53,7 +53,7 @@ final class LinearPattern {
     }
   }
 
-  /** About what a step takes. */
+  /** Estimated bytes per step. */
   private static final int STEP_SIZE = 32;
 
   private final String text;
@@ -65,9 +65,9 @@ final class LinearPattern {
   }
 
   /**
-   * Reads one.
+   * Compiles a pattern.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if it is invalid or unsupported
    */
   static LinearPattern of(String text) {
     List<Step> steps = new PatternReader(text).read();
@@ -90,18 +90,18 @@ final class LinearPattern {
     }
   }
 
-  /** Returns whether it is somewhere in a text. */
+  /** Returns whether the pattern matches anywhere in a string. */
   boolean isIn(String where) {
     return new Search(steps, where).finds(0, false, -1);
   }
 
-  /** Returns the condition that an expression follows a place. */
+  /** Returns a lookahead assertion. */
   static Condition ahead(List<Step> expression) {
     Step[] steps = expression.toArray(Step[]::new);
     return (text, at) -> new Search(steps, text).finds(at, true, -1);
   }
 
-  /** Returns the condition that an expression ends at a place. */
+  /** Returns a lookbehind assertion. */
   static Condition behind(List<Step> expression) {
     Step[] steps = expression.toArray(Step[]::new);
     boolean repeats =
@@ -115,14 +115,14 @@ final class LinearPattern {
     return text;
   }
 
-  /** Follows steps through a text. */
+  /** One run of the NFA. */
   private static final class Search {
 
     private final CheckBudget checkBudget = CheckBudget.present();
     private final Step[] steps;
     private final String text;
 
-    /** The steps where it is, and behind the last one when it is done. */
+    /** The active steps. The index {@code steps.length} means a match. */
     private BitSet present = new BitSet();
 
     private BitSet before = new BitSet();
@@ -131,16 +131,16 @@ final class LinearPattern {
     Search(Step[] steps, String text) {
       this.steps = steps;
       this.text = text;
-      this.waiting = new int[2 * steps.length + 1]; // Each step adds two at most.
+      this.waiting = new int[2 * steps.length + 1]; // Each step adds at most two.
       checkBudget.spend(1 + steps.length / 8);
     }
 
     /**
-     * Looks for the expression.
+     * Searches for a match.
      *
-     * @param begin where it begins at the earliest
-     * @param isThere whether it begins nowhere else
-     * @param end where it ends; -1 for anywhere
+     * @param begin the earliest start
+     * @param isThere whether it must start at {@code begin}
+     * @param end where it must end; -1 for anywhere
      */
     boolean finds(int begin, boolean isThere, int end) {
       int at = begin;
@@ -170,7 +170,7 @@ final class LinearPattern {
       }
     }
 
-    /** Is at a step, and at all to which that leads without another character. */
+    /** Activates a step and its epsilon closure. */
     private void follow(int first, int at) {
       int count = 1;
       waiting[0] = first;

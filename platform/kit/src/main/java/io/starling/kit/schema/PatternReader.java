@@ -14,12 +14,12 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a regular expression of JavaScript, as JSON Schema has them. It may look ahead and behind,
- * but not refer to its own groups. Java tells which characters are in a class.
+ * Parses the JavaScript regular expressions of JSON Schema. It supports lookahead and lookbehind,
+ * but no backreferences. Java's regex engine evaluates character classes.
  */
 final class PatternReader {
 
-  /** What is repeated a number of times is written out. */
+  /** The size limit after counted repetitions are unrolled. */
   static final int STEPS_MAX = 10_000;
 
   private static final int DEPTH_MAX = 100;
@@ -43,7 +43,7 @@ final class PatternReader {
               + "|[^\\\\()\\[*+?|]",
           Pattern.DOTALL);
 
-  /** In a class; Java would see more in the characters than JavaScript does. */
+  /** Escapes in a character class, and the characters that only Java treats as special there. */
   private static final Pattern ESCAPED_OR_SPECIAL =
       Pattern.compile("\\\\[pP]\\{\\w++}|\\\\.|[\\[&]", Pattern.DOTALL);
 
@@ -72,9 +72,9 @@ final class PatternReader {
   }
 
   /**
-   * Returns its steps.
+   * Compiles the pattern.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if it is invalid or unsupported
    */
   List<Step> read() {
     MatchResult wanted = next(FLAGS);
@@ -94,7 +94,7 @@ final class PatternReader {
         "has a pattern that is not supported: " + text + ": " + why);
   }
 
-  /** Passes over what comes next when it is what is looked for. */
+  /** Consumes the next token if it matches; else returns null. */
   private @Nullable MatchResult next(Pattern what) {
     if (!rest.usePattern(what).lookingAt()) {
       return null;
@@ -106,7 +106,7 @@ final class PatternReader {
 
   private List<Step> either() {
     List<List<Step>> ways = new ArrayList<>();
-    int end = -2; // The last one needs no steps around it.
+    int end = -2; // The last alternative needs no forks.
     do {
       ways.add(sequence());
       end += ways.getLast().size() + 2;
@@ -207,7 +207,7 @@ final class PatternReader {
     };
   }
 
-  /** Returns whether a word begins or ends there. */
+  /** Returns whether a position is a word boundary. */
   private static boolean isEdge(String where, int at) {
     return isWord(where, at - 1) != isWord(where, at);
   }

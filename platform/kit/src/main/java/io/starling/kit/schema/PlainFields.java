@@ -6,7 +6,7 @@ import io.starling.wamp.serializer.PayloadCursor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A schema's properties in their written order, numbered so that one word can list them. */
+/** A schema's properties in their written order, numbered so that a set of them fits in a long. */
 final class PlainFields {
 
   private final List<String> names;

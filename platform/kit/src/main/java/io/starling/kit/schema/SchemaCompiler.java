@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Compiles one schema and all that it refers to. It uses a queue, so long chains need no stack. */
 final class SchemaCompiler {
 
-  /** About what a compiled schema takes, without its values and patterns. */
+  /** Estimated bytes of a compiled schema, without its values and patterns. */
   private static final int SCHEMA_SIZE = 320;
 
   private final CheckBudget budget = CheckBudget.present();

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what a reference means within one top-level schema, given its {@code $id}s and anchors. */
+/** Resolves references within one top-level schema, using its {@code $id}s and anchors. */
 final class SchemaResources {
 
   private static final String BASE = "contract:/";
@@ -164,7 +164,7 @@ final class SchemaResources {
     return target;
   }
 
-  /** If several schemas have the URI, the one around the reference is meant. */
+  /** If several schemas have the URI, the one that encloses the reference wins. */
   private @Nullable Place resource(Place from, String uri) {
     for (Place outer = from; outer != null; outer = outer.parent) {
       if (outer.base.equals(uri) && (outer.parent == null || !outer.parent.base.equals(uri))) {

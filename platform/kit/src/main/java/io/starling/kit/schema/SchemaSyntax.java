@@ -29,7 +29,7 @@ public final class SchemaSyntax {
     return failure == null ? patternError(schema, draft) : ViolationText.of(failure);
   }
 
-  /** The first user of a draft does not pay for this. */
+  /** Compiles a meta-schema without charging the caller's budget. */
   private static CompiledSchema compile(Draft draft) {
     CheckBudget unlimited = new CheckBudget(Long.MAX_VALUE, IllegalStateException::new);
     return unlimited.run(() -> SchemaCompiler.ofAnyDraft(Map.of("$ref", draft.uri)));

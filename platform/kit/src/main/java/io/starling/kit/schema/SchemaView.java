@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SchemaView(Object root, @Nullable Object schema) {
 
-  /** A schema's many properties can all refer to the same long chain. */
+  /** Bounds the work, because many properties can refer to the same long chain. */
   private static final int PARTS_MAX = 64;
 
   /** Returns the view of a description's schema. */

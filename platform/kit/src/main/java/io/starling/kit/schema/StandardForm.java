@@ -29,7 +29,7 @@ public final class StandardForm {
   private static final Set<String> IDENTIFIERS = Set.of("$id", "$anchor", "$dynamicAnchor");
   private static final Home ALONE = new Home("#", Set.of(), Map.of());
 
-  /** About the bytes that a character of JSON can take as maps and lists. */
+  /** Estimated bytes per JSON character, once parsed into maps and lists. */
   private static final int CHARACTER_SIZE = 16;
 
   /**

@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts a {@link Failure} into words. It reads no more of a large schema than the message can show.
- */
+/** Formats a {@link Failure}. It reads no more of a large schema than the message can show. */
 final class ViolationText {
 
   private ViolationText() {}
