@@ -6,7 +6,7 @@ import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.ProtocolViolation;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out which request a message is that cannot be read to its end. */
+/** Identifies the request of a message that cannot be parsed completely. */
 final class BadRequestReader {
 
   private final TokenReader tokens;
@@ -17,7 +17,7 @@ final class BadRequestReader {
     this.fields = fields;
   }
 
-  /** Returns the request that a message of a client is; null when it has no answer. */
+  /** Returns the request of a client's message, or null if it cannot be answered. */
   @Nullable BadRequest read(ByteBuf frame) {
     tokens.begin(frame, frame.readerIndex(), frame.readableBytes());
     try {
@@ -39,7 +39,7 @@ final class BadRequestReader {
     };
   }
 
-  /** Returns whether the options say that the publisher waits for an answer, in whatever way. */
+  /** Returns whether the options have a truthy {@code acknowledge}, of any type. */
   private boolean isAcknowledged() {
     try {
       fields.element("Options");

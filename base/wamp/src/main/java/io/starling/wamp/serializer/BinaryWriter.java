@@ -3,7 +3,7 @@ package io.starling.wamp.serializer;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.uri.Uri;
 
-/** What MessagePack and CBOR have in common: each value begins with a head that has its length. */
+/** The base for MessagePack and CBOR, in which each value's header has its length. */
 abstract class BinaryWriter extends TokenWriter {
 
   private int openedAt;
@@ -43,7 +43,7 @@ abstract class BinaryWriter extends TokenWriter {
     replaceHead(openedAt, true, openedPairs);
   }
 
-  /** Puts a head in place of the one byte kept for it, after moving the entries if it is longer. */
+  /** Replaces a one-byte placeholder header, and shifts the entries if the real one is longer. */
   final void replaceHead(int position, boolean isDict, int size) {
     int longer = dictHeadLength(size) - 1; // A list's head has the same length.
     int end = length + longer;

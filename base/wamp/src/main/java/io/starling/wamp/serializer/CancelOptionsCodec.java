@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** CANCEL.Options and INTERRUPT.Options. */
 final class CancelOptionsCodec extends DictCodec<CancelOptionsCodec.CancelOptions> {
 
-  /** The reason is INTERRUPT's only. */
+  /** Only INTERRUPT has a reason. */
   record CancelOptions(CancelMode mode, @Nullable Uri reason) {}
 
   CancelOptionsCodec() {

@@ -5,9 +5,9 @@ import java.math.BigInteger;
 import java.util.Arrays;
 
 /**
- * Pulls values out of CBOR (RFC 8949), definite and indefinite lengths alike. Tags that only say
- * how a value is meant (date-times, typed array of bytes, "this is CBOR") are passed over; bignums
- * are integers; a value with any other tag is an extension.
+ * A pull parser for CBOR (RFC 8949), with definite and indefinite lengths. It ignores the tags for
+ * date-times, byte arrays and self-described CBOR. Bignums become integers, and a value with any
+ * other tag becomes an extension.
  */
 final class CborReader extends TokenReader {
 
@@ -30,7 +30,7 @@ final class CborReader extends TokenReader {
   private static final long TAG_BYTE_ARRAY = 64;
   private static final long TAG_SELF = 55_799;
 
-  // What is left in an indefinite container while skipping; definite ones count down to 0.
+  // Values of left[] while skipping an indefinite container. Definite ones count down to 0.
   private static final int ANY_ITEM = -1;
   private static final int ANY_KEY = -2;
   private static final int ANY_VALUE = -3;
@@ -79,7 +79,7 @@ final class CborReader extends TokenReader {
     }
   }
 
-  /** Reads the head of an item, its argument into {@link #argument}; returns the first byte. */
+  /** Reads an item's head, stores its {@link #argument}, and returns its first byte. */
   private int head() {
     if (at >= copied) {
       copyNext();
@@ -141,7 +141,7 @@ final class CborReader extends TokenReader {
     setText(bytes, from, at - from);
   }
 
-  /** Passes over the chunks of a string of indefinite length and joins them if asked to. */
+  /** Consumes the chunks of an indefinite-length string, and optionally joins them. */
   private void chunks(int major, boolean join) {
     byte[] joined = new byte[join ? 64 : 0];
     int length = 0;
@@ -222,7 +222,7 @@ final class CborReader extends TokenReader {
     return kind;
   }
 
-  /** The values of a definite container; each has at least one byte, so more would be a lie. */
+  /** Returns a definite container's number of values, which cannot exceed the remaining bytes. */
   private int size(boolean dict) {
     if (argument < 0 || argument > end - at) {
       throw truncated();
@@ -293,7 +293,7 @@ final class CborReader extends TokenReader {
     }
   }
 
-  /** Passes over any tags, and then passes over a scalar or enters a container. */
+  /** Skips any tags, and then skips a scalar or enters a container. */
   private void skipToken(int firstHead) {
     int head = firstHead;
     for (int tags = 1; head >> 5 == TAG; tags++) {

@@ -1,15 +1,15 @@
 package io.starling.wamp.serializer;
 
-/** How exactly a message must be what WAMP says. */
+/** How strictly a message is checked against the WAMP specification. */
 public enum Conformance {
 
-  /** In each detail. */
+  /** Accepts no deviation. */
   STRICT,
 
   /**
-   * As libraries in use write it: null and an empty container of the other kind stand for empty
-   * arguments and options, numbers with a fraction are rounded, and a violation names the request
-   * that can be answered.
+   * Accepts what existing libraries send. Null, or an empty container of the wrong kind, counts as
+   * empty arguments or options, and fractional numbers are rounded. A violation identifies its
+   * request, if that can be answered.
    */
   LENIENT
 }

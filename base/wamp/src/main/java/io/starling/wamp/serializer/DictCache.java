@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options and details by the bytes they were read from, since clients send the same few over and
- * over. A table of fixed size in which a newer one replaces an older one of the same place.
+ * Caches parsed options and details by their bytes, because clients repeat the same few. The table
+ * has a fixed size, and a new entry replaces the one in its slot.
  */
 final class DictCache<T> {
 

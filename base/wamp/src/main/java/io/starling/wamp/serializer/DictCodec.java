@@ -3,15 +3,15 @@ package io.starling.wamp.serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options or details of one message type: which keys there are, of which types. A new WAMP
- * option is added to its record, to {@link Key} and to its codec, and nowhere else.
+ * Reads and writes the options or details of one message type. Add a new WAMP option to its record,
+ * to {@link Key} and to its codec, and nowhere else.
  */
 abstract class DictCodec<T> {
 
   /** The name of the element for violations: Options or Details. */
   final String section;
 
-  /** What an empty dict means, or null when it must not be empty. */
+  /** The value of an empty dict, or null if the dict must not be empty. */
   final @Nullable T absent;
 
   DictCodec(String section, @Nullable T absent) {

@@ -15,15 +15,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the typed entries of options and details and says exactly which one is wrong.
+ * Reads the typed entries of options and details. A violation names the invalid entry.
  *
- * <p>Unknown keys are passed over, but custom ones ({@code _...}, {@code x_...}) are kept, and so
- * is {@link TraceContext#TRANSACTION_HASH}; null is the same as absent; a key that comes twice and
- * a known key with a wrong type are violations.
+ * <p>Unknown keys are skipped, except custom ones ({@code _...}, {@code x_...}) and {@link
+ * TraceContext#TRANSACTION_HASH}. Null equals absent. A duplicate key, or a known key with the
+ * wrong type, is a violation.
  */
 final class DictReader {
 
-  /** What an id takes in a set. */
+  /** The bytes that an id takes in a set. */
   private static final int ID = 64;
 
   private final TokenReader tokens;
@@ -70,9 +70,9 @@ final class DictReader {
   }
 
   /**
-   * Lets the values of the dict take little more memory than their octets.
+   * Limits the memory of the dict's values to twice the message's remaining bytes.
    *
-   * @param bytes what they may take in any case
+   * @param bytes the minimum limit
    */
   void bound(long bytes) {
     memory.begin(Math.max(bytes, 2L * (tokens.end - tokens.at)));
@@ -128,12 +128,12 @@ final class DictReader {
     }
   }
 
-  /** Passes over the value of a key that means nothing in this message. */
+  /** Skips the value of a key that this message type does not use. */
   void ignore() {
     tokens.skip();
   }
 
-  /** Returns whether only known keys with values of the set of this router were there. */
+  /** Returns whether the dict is cacheable: it has no custom keys, and needed no leniency. */
   boolean isPlain() {
     return attributes == null && !tokens.hasForgiven;
   }
@@ -223,7 +223,7 @@ final class DictReader {
     return tokens.integer;
   }
 
-  /** Reads a scalar as text. */
+  /** Reads any scalar as a string. */
   @Nullable String scalar() {
     ValueKind found = tokens.next();
     return switch (found) {
@@ -283,15 +283,15 @@ final class DictReader {
     return found == ValueKind.LIST;
   }
 
-  /** Reads a dict whose content is not WAMP's, empty for null. */
+  /** Reads a free-form dict. Null gives an empty map. */
   Map<String, Object> dict() {
     return enterDict("") ? FieldReader.pairs(tokens, where(), memory) : Map.of();
   }
 
   /**
-   * Enters a dict within the options or details; false for null.
+   * Enters a nested dict, or returns false for null.
    *
-   * @param path where it is below the present key, for violations
+   * @param path its path below the current key, for error messages
    */
   boolean enterDict(String path) {
     ValueKind found = tokens.next();
@@ -367,12 +367,12 @@ final class DictReader {
     return null;
   }
 
-  /** A key that must be there was not in the dict just read. */
+  /** Returns the violation for a missing required key. */
   ProtocolViolation missing(Key absent) {
     return new ProtocolViolation(where() + "." + absent + ": the key is missing");
   }
 
-  /** The value just read is none of those that the key may have. */
+  /** Returns the violation for a value that the current key does not allow. */
   ProtocolViolation unknownValue(String value) {
     return Violations.unknown(where(), value);
   }

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the entries of options and details; what has its default value is not written. */
+/** Writes the entries of options and details, and omits those with default values. */
 final class DictWriter {
 
   private final TokenWriter tokens;

@@ -10,23 +10,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dicts of application values as bytes of their own, apart from messages: what is kept in files.
- * See {@link ValuePayload} for the values.
+ * Serializes standalone dicts of application values, such as those stored in files. See {@link
+ * ValuePayload} for the value types.
  *
  * <p>Threads: safe for all.
  */
 public final class Dicts {
 
-  /** What every release can read. */
+  /** The nesting that every release can read. */
   private static final int NESTING_MAX = 64;
 
   private Dicts() {}
 
   /**
-   * Writes a dict, in the order of its keys; equal dicts of equal order make equal bytes.
+   * Writes a dict in its iteration order. Equal dicts with the same order give equal bytes.
    *
-   * @throws IllegalArgumentException when a value is not of one of the types
-   * @throws UnrepresentableException when the format cannot express it
+   * @throws IllegalArgumentException if a value has an unsupported type
+   * @throws UnrepresentableException if the format cannot represent a value
    */
   public static byte[] write(
       SerializerFormat format, Map<String, ? extends @Nullable Object> dict) {
@@ -36,9 +36,9 @@ public final class Dicts {
   }
 
   /**
-   * Reads a dict, which all of the bytes have to be; it may hold nulls, and is the caller's.
+   * Parses bytes that are exactly one dict. The caller owns the map, which may hold nulls.
    *
-   * @throws io.starling.wamp.message.ProtocolViolation when they are something else
+   * @throws io.starling.wamp.message.ProtocolViolation if the bytes are anything else
    */
   public static Map<String, Object> read(SerializerFormat format, byte[] bytes) {
     try {

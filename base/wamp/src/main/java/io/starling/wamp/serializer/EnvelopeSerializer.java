@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The serializer of a format: its tokens under the layouts that all formats share. */
+/** Combines one format's token reader and writer with the shared message layouts. */
 final class EnvelopeSerializer implements Serializer {
 
   private final SerializerFormat format;
@@ -17,7 +17,7 @@ final class EnvelopeSerializer implements Serializer {
   private final MessageWriter writer;
   private final PayloadReader payloads;
 
-  /** Reads what no message has brought, and nobody has accepted yet. */
+  /** Reads standalone documents, which are unvalidated and so get the configured nesting limit. */
   private final PayloadReader documents;
 
   EnvelopeSerializer(

@@ -5,7 +5,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What values that only one format has become in another one. */
+/** Converts format-specific values for other formats. */
 final class Extensions {
 
   private static final int TIMESTAMP = -1;
@@ -15,8 +15,8 @@ final class Extensions {
   private Extensions() {}
 
   /**
-   * Returns the extension just read as a date-time text (RFC 3339) if it is a MessagePack timestamp
-   * that can be one, else null.
+   * Returns the last extension as an RFC 3339 string, or null unless it is a valid MessagePack
+   * timestamp.
    */
   static @Nullable String timestamp(TokenReader in) {
     if (in.format != SerializerFormat.MSGPACK || in.extensionType != TIMESTAMP) {

@@ -9,13 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
-/** Reads the typed elements of a message and says exactly which one is wrong. */
+/** Reads the typed elements of a message. A violation names the invalid element. */
 final class FieldReader {
 
   private final TokenReader tokens;
   private final UriCache uris;
 
-  /** The type of the message read last, or being read; stored only when it is another one. */
+  /** The type of the current or last message. It is written only when it changes. */
   private MessageType type = MessageType.HELLO;
 
   private boolean isTypeKnown;
@@ -138,7 +138,7 @@ final class FieldReader {
     }
   }
 
-  /** Reads a dict whose content is not WAMP's; its keys are strings and come once each. */
+  /** Reads a free-form dict with unique string keys. */
   Map<String, Object> dict(String name) {
     element(name);
     return readDict(name);
@@ -160,7 +160,7 @@ final class FieldReader {
     return pairs(tokens, where(name), new ValueBound());
   }
 
-  /** Reads the pairs of the dict just entered, whose keys must be strings and come once each. */
+  /** Reads the pairs of the dict just entered, whose keys must be unique strings. */
   static Map<String, Object> pairs(TokenReader tokens, String where, LongConsumer memory) {
     Map<String, Object> dict = new LinkedHashMap<>();
     while (tokens.more()) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** HELLO.Details. */
 final class HelloDetailsCodec extends DictCodec<HelloDetails> {
 
-  /** Many clients may have said HELLO and not logged in yet, so each may take little. */
+  /** A small limit, because many unauthenticated clients can each hold a HELLO. */
   private static final int MEMORY = 256 << 10;
 
   private static final String FEATURES = "features";

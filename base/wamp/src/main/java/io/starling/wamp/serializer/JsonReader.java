@@ -4,7 +4,7 @@ import io.starling.wamp.message.SerializerFormat;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 
-/** Pulls values out of JSON as RFC 8259 has it: no byte order mark, no comments, no NaN. */
+/** A pull parser for strict RFC 8259 JSON: no byte order mark, comments or NaN. */
 final class JsonReader extends TokenReader {
 
   private static final byte[] TRUE = {'t', 'r', 'u', 'e'};
@@ -94,7 +94,7 @@ final class JsonReader extends TokenReader {
     return ValueKind.STRING;
   }
 
-  /** Checks the string whose first quote is here and returns the index behind it. */
+  /** Validates the string at an opening quote, and returns the index after it. */
   private int passString(int quote) {
     escaped = false;
     int i = quote + 1;
@@ -182,7 +182,7 @@ final class JsonReader extends TokenReader {
     return new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
   }
 
-  /** Checks the number that begins here and returns the index behind it. */
+  /** Validates a number, and returns the index after it. */
   private int passNumber(int from) {
     fractional = false;
     int i = bytes[from] == '-' ? from + 1 : from;
@@ -318,7 +318,9 @@ final class JsonReader extends TokenReader {
     }
   }
 
-  /** Enters a container: the index behind it if it is empty, else minus that of its first value. */
+  /**
+   * Enters a container. Returns its end if it is empty, or else its first value's index, negated.
+   */
   private int open(int bracket, boolean dict) {
     push(dict ? '}' : ']');
     int i = space(bracket + 1);
@@ -343,7 +345,7 @@ final class JsonReader extends TokenReader {
     };
   }
 
-  /** Behind a value: leaves the containers that end here, and passes to the next value if any. */
+  /** After a value, leaves the containers that end there, and moves to the next value, if any. */
   private int passEnds(int from, int outside) {
     int i = from;
     while (depth > outside) {

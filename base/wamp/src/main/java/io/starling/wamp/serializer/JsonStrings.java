@@ -5,7 +5,7 @@ import static io.starling.wamp.serializer.Utf8.ONES;
 
 import java.util.Arrays;
 
-/** The inside of JSON strings: found eight bytes at a time, escapes resolved. */
+/** Scans the contents of JSON strings eight bytes at a time, and resolves escapes. */
 final class JsonStrings {
 
   private JsonStrings() {}
@@ -78,7 +78,7 @@ final class JsonStrings {
     return value;
   }
 
-  /** Resolves the escapes of the valid inside of a string; lone surrogates become U+FFFD. */
+  /** Unescapes the contents of a valid string. Lone surrogates become U+FFFD. */
   static byte[] unescape(byte[] bytes, int from, int to) {
     byte[] out = new byte[to - from];
     int length = 0;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonSurvey {
 
-  /** Is told the parts of the input. */
+  /** Receives the parts of the input. */
   public interface Meter {
 
     void list(int elements);
@@ -67,7 +67,7 @@ public final class JsonSurvey {
   /** With more digits before the point, {@link Double#toString} uses an exponent. */
   private static final int WHOLE_DIGITS_MAX = 7;
 
-  /** The reader puts U+FFFD in the place of a lone surrogate, which other parsers refuse. */
+  /** The reader replaces a lone surrogate with U+FFFD, whereas other parsers refuse it. */
   private static final byte[] REPLACEMENT = "\uFFFD".getBytes(StandardCharsets.UTF_8);
 
   private static final long HASH_FACTOR = 0x9E3779B97F4A7C15L;
@@ -437,7 +437,7 @@ public final class JsonSurvey {
     }
   }
 
-  /** Different keys with equal hashes only cost the shortcut. */
+  /** A hash collision only makes the survey decline. */
   private void requireDistinctKeys(int firstKey) {
     Arrays.sort(keyHashes, firstKey, keys);
     for (int i = firstKey + 1; i < keys; i++) {

@@ -20,7 +20,7 @@ final class JsonWriter extends TokenWriter {
   private static final int ESCAPE_LENGTH_MAX = 6;
   private static final int LONG_DIGITS_MAX = 20;
 
-  /** The numbers from 00 to 99: half the divisions of one digit at a time. */
+  /** The digits of 00 to 99. Writing two at a time halves the divisions. */
   private static final byte[] PAIRS = pairs();
 
   private boolean needsComma;
@@ -190,7 +190,7 @@ final class JsonWriter extends TokenWriter {
     literalDigits(value.toString());
   }
 
-  /** A float is printed with a fraction or an exponent, so that it stays one. */
+  /** Always writes a fraction or an exponent, so that the value is read back as a float. */
   @Override
   void real(double value) {
     if (!Double.isFinite(value)) {
@@ -235,7 +235,7 @@ final class JsonWriter extends TokenWriter {
     finishString(length, length + count);
   }
 
-  /** Ends a string whose UTF-8 is already in place: escapes what must be, from the first on. */
+  /** Ends a string whose UTF-8 is already written, and escapes it where needed. */
   private void finishString(int from, int to) {
     int plain = JsonStrings.unescapedEnd(bytes, from, to);
     length = plain;

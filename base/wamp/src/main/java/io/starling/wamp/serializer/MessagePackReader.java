@@ -2,7 +2,7 @@ package io.starling.wamp.serializer;
 
 import io.starling.wamp.message.SerializerFormat;
 
-/** Pulls values out of MessagePack: any width of integers and lengths is fine. */
+/** A pull parser for MessagePack. It accepts integers and lengths of any width. */
 final class MessagePackReader extends TokenReader {
 
   private static final byte EMPTY_DICT = (byte) 0x80;
@@ -123,7 +123,7 @@ final class MessagePackReader extends TokenReader {
     return kind;
   }
 
-  /** A value has at least one byte, so what claims more values than bytes is a lie. */
+  /** Rejects a container with more values than remaining bytes, as each value needs one. */
   private int checkSize(int position, long values) {
     checkLeft(position, values);
     return (int) values;
@@ -170,7 +170,7 @@ final class MessagePackReader extends TokenReader {
     }
   }
 
-  /** Passes over a scalar, or enters a container, in which keys and values count separately. */
+  /** Skips a scalar, or enters a container, in which keys and values count separately. */
   private void skipToken() {
     long values = skipOne();
     if (values >= 0) {
@@ -179,7 +179,7 @@ final class MessagePackReader extends TokenReader {
     }
   }
 
-  /** Passes over a scalar or the head of a container; returns the values in that, else -1. */
+  /** Skips a container's header and returns its number of values, or a scalar and returns -1. */
   private long skipOne() {
     if (at >= copied) {
       copyNext();

@@ -93,7 +93,7 @@ final class MessageReader {
     badRequests = new BadRequestReader(tokens, fields);
   }
 
-  /** Reads the message that all readable bytes of a buffer are. */
+  /** Parses a buffer's readable bytes as exactly one message. */
   Message read(ByteBuf frame, Conformance conformance) {
     tokens.isLenient = conformance == Conformance.LENIENT;
     tokens.begin(frame, frame.readerIndex(), frame.readableBytes());
@@ -226,7 +226,7 @@ final class MessageReader {
     return new EncodedPayload(tokens.format, list, 0, length, length, 0);
   }
 
-  /** Passes over what is left, at most a list and a dict, and remembers where they are. */
+  /** Skips the remaining list and dict, if any, and records their positions. */
   private Payload payload(ByteBuf frame) {
     return fields.hasElement() ? arguments(frame) : Payload.EMPTY;
   }
@@ -247,7 +247,7 @@ final class MessageReader {
             tokens.format, frame, argsIndex, argsLength, kwargsIndex, kwargsLength);
   }
 
-  /** Passes over the positional arguments and returns whether there are any. */
+  /** Skips the positional arguments, and returns whether there are any. */
   private boolean passArguments() {
     int start = tokens.at;
     ValueKind found = tokens.next();
@@ -266,7 +266,7 @@ final class MessageReader {
     return true;
   }
 
-  /** Passes over the keyword arguments and returns whether there are any. */
+  /** Skips the keyword arguments, and returns whether there are any. */
   private boolean passKeywordArguments() {
     int start = tokens.at;
     ValueKind found = tokens.next();
@@ -288,7 +288,7 @@ final class MessageReader {
     return any;
   }
 
-  /** Options or details of one kind: shared when empty, remembered when short. */
+  /** Reads one kind of options or details. Empty ones are shared, and short ones are cached. */
   private final class Section<T> {
 
     private final DictCodec<T> codec;

@@ -71,10 +71,10 @@ final class MessageWriter {
     dicts = new DictWriter(tokens);
   }
 
-  /** Appends a message; what cannot be written leaves the buffer as it was. */
+  /** Appends a message. A failure leaves the buffer unchanged. */
   void write(Message message, ByteBuf out) {
     tokens.clear();
-    // A switch over types asks for one after the other: most messages are of these two.
+    // A type switch tests its cases in turn, so the two most common types come first.
     if (message instanceof Result result) {
       write(result);
     } else if (message instanceof Invocation invocation) {
@@ -94,7 +94,7 @@ final class MessageWriter {
     tokens.flushTo(out);
   }
 
-  /** Appends what is in front of the end that it returns, if there is one. */
+  /** Appends the envelope and returns the received tail, or returns null if there is none. */
   @Nullable ByteBuf writeBeginning(Message message, ByteBuf out) {
     ByteBuf end = payloads.end(message.payload());
     if (end == null) {
@@ -240,7 +240,7 @@ final class MessageWriter {
     }
   }
 
-  /** Begins a message of so many elements, not counting the type and the payload. */
+  /** Starts a message. The element count excludes the type and the payload. */
   private void begin(Message message, int elements) {
     tokens.beginList(1 + elements + PayloadWriter.elements(message.payload()));
     tokens.integer(message.type().code());

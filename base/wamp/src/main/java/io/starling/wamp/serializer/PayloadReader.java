@@ -16,7 +16,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes values of payloads of any format; see {@link ValuePayload} for their types.
+ * Parses payloads of any format into values; see {@link ValuePayload} for their types.
  *
  * <p>Parsed values can take 100 times their encoded size, so every method that creates them needs a
  * memory argument: a reservation from the node's budget, or a {@link ValueBound} if the values are
@@ -32,7 +32,7 @@ public final class PayloadReader {
   private final Map<SerializerFormat, TokenReader> readers = new EnumMap<>(SerializerFormat.class);
 
   /**
-   * Makes a reader.
+   * Creates a reader.
    *
    * @param nestingMax the deepest nesting of lists and dicts accepted
    */
@@ -55,11 +55,11 @@ public final class PayloadReader {
   }
 
   /**
-   * Returns the positional arguments, may hold nulls; the list is the caller's.
+   * Returns the positional arguments. The caller owns the list, which may hold nulls.
    *
    * @param memory is charged with each value before it is created, and throws to refuse it
-   * @throws io.starling.wamp.message.ProtocolViolation when a value cannot be made, as a string
-   *     that stands for a binary value and is not base64
+   * @throws io.starling.wamp.message.ProtocolViolation if a value cannot be created, such as a JSON
+   *     binary value with invalid base64
    */
   public List<Object> args(Payload payload, LongConsumer memory) {
     return switch (payload) {
@@ -77,7 +77,7 @@ public final class PayloadReader {
   }
 
   /**
-   * Returns the keyword arguments, may hold nulls; the map is the caller's.
+   * Returns the keyword arguments. The caller owns the map, which may hold nulls.
    *
    * @param memory as in {@link #args}
    * @throws io.starling.wamp.message.ProtocolViolation as {@link #args}
@@ -178,7 +178,7 @@ public final class PayloadReader {
   }
 
   /**
-   * Returns whether a payload is exactly one positional argument; what that is, is not looked at.
+   * Returns whether a payload is exactly one positional argument, of any type.
    *
    * <p>This is the form of payloads in passthru mode (WAMP, "Payload Passthru Mode").
    */
@@ -252,7 +252,7 @@ public final class PayloadReader {
     }
   }
 
-  /** Reads the dict that all readable bytes of a buffer are. */
+  /** Parses a buffer's readable bytes as exactly one dict. */
   Map<String, Object> dict(SerializerFormat format, ByteBuf document, LongConsumer memory) {
     TokenReader in = reader(format);
     in.begin(document, document.readerIndex(), document.readableBytes());

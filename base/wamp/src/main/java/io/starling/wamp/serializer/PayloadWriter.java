@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes payloads into messages: copied, transcoded or made of values. */
+/** Writes payloads into messages by copying, transcoding or encoding them. */
 final class PayloadWriter {
 
   private final TokenWriter tokens;
@@ -29,7 +29,7 @@ final class PayloadWriter {
     this.onRounded = onRounded;
   }
 
-  /** Returns the number of elements of a message that a payload takes: 0, 1 or 2. */
+  /** Returns how many message elements a payload takes: 0, 1 or 2. */
   static int elements(Payload payload) {
     return switch (payload) {
       case EncodedPayload encoded ->
@@ -38,7 +38,7 @@ final class PayloadWriter {
     };
   }
 
-  /** Writes a payload behind the elements that are in the writer now. */
+  /** Appends a payload to the elements written so far. */
   void write(Payload payload, ByteBuf out) {
     int elements = elements(payload);
     if (elements == 0) {
@@ -56,8 +56,9 @@ final class PayloadWriter {
   }
 
   /**
-   * Returns the end of a message as it was received, from its arguments on, when a message of this
-   * format can end with it and it is most of what would be kept for it: a new reference, or null.
+   * Returns a retained slice of the received message from its arguments to its end, for sending
+   * without a copy. Returns null unless the slice is valid in this format, and fills at least half
+   * of the direct buffer that it pins.
    */
   @Nullable ByteBuf end(Payload payload) {
     if (!(payload instanceof EncodedPayload encoded) || encoded.format() != tokens.format) {
@@ -79,7 +80,7 @@ final class PayloadWriter {
         : null;
   }
 
-  /** Writes what is between the elements that are in the writer now and an {@link #end}. */
+  /** Writes the bytes between the elements so far and an {@link #end}. */
   void beginEnd(Payload payload) {
     if (payload instanceof EncodedPayload encoded && encoded.argsLength() == 0) {
       ValueWriter.write(List.of(), tokens);
@@ -87,7 +88,7 @@ final class PayloadWriter {
     tokens.beginRaw();
   }
 
-  /** Writes one value, in which there may be arguments that were received. */
+  /** Writes one value, which can contain received arguments. */
   void value(@Nullable Object value) {
     ValueWriter.write(value, tokens, this::embed);
   }
@@ -130,7 +131,7 @@ final class PayloadWriter {
     }
     int start = tokens.length;
     transcode(payload, index, length);
-    // Arguments never come first in a message: in JSON a comma is before them.
+    // Arguments are never the first element, so in JSON a comma precedes them.
     int first = tokens.format == SerializerFormat.JSON ? start + 1 : start;
     kept.keep(tokens.format, part, Arrays.copyOfRange(tokens.bytes, first, tokens.length));
   }

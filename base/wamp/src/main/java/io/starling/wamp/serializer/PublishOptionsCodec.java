@@ -60,7 +60,7 @@ final class PublishOptionsCodec extends DictCodec<PublishOptions> {
         Boolean.FALSE.equals(discloseMe));
   }
 
-  /** That there is no list at all is then told by one comparison of references. */
+  /** Shares the instance without lists, so that a reference comparison detects it. */
   private static Receivers receivers(Receivers read) {
     return read.equals(Receivers.ALL) ? Receivers.ALL : read;
   }

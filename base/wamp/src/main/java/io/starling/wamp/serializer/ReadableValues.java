@@ -41,7 +41,7 @@ public final class ReadableValues {
   private final int itemBytesMax;
 
   /**
-   * Creates one for a receiver.
+   * Creates an instance for one receiver.
    *
    * @param format null for a receiver inside the cluster
    */

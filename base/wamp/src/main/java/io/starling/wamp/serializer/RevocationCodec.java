@@ -3,12 +3,12 @@ package io.starling.wamp.serializer;
 import io.starling.wamp.message.Revocation;
 import org.jspecify.annotations.Nullable;
 
-/** The details of UNSUBSCRIBED and UNREGISTERED that tell of a revocation. */
+/** The revocation details of UNSUBSCRIBED and UNREGISTERED. */
 final class RevocationCodec extends DictCodec<Revocation> {
 
   private final Key idKey;
 
-  /** Makes the codec of one of the two; the key is of the id that ended. */
+  /** Creates a codec, given the key that holds the revoked id. */
   RevocationCodec(Key idKey) {
     super("Details", null);
     this.idKey = idKey;

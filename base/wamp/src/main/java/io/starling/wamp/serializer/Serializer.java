@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes WAMP messages in one format (WAMP, "Serializations").
  *
- * <p>Only the envelope is read; the payload is skipped with full validation and stays where it is.
+ * <p>Only the envelope is parsed. The payload is fully validated, but stays in its buffer.
  *
- * <p>An instance keeps reusable state: it belongs to one thread. {@link Serializers} makes them.
+ * <p>An instance reuses its state, so it belongs to one thread. Get one from {@link Serializers}.
  */
 public interface Serializer {
 
@@ -32,29 +32,28 @@ public interface Serializer {
   }
 
   /**
-   * Reads one message as {@link #read(ByteBuf)}, as exactly as is said.
+   * Like {@link #read(ByteBuf)}, with a conformance level.
    *
-   * @throws ProtocolViolation when the bytes are no message; when reading is lenient it tells which
-   *     request can be answered
+   * @throws ProtocolViolation if the bytes are not a valid message; in lenient mode, it identifies
+   *     the request if that can be answered
    */
   Message read(ByteBuf frame, Conformance conformance);
 
   /**
-   * Appends one message. A payload of this format is copied as it is, one of another format is
-   * transcoded.
+   * Appends one message. A payload in this format is copied, and any other is transcoded.
    *
-   * @throws IllegalArgumentException when a {@link io.starling.wamp.message.ValuePayload} has an
-   *     object that is not an application value; nothing is written then, either
-   * @throws UnrepresentableException when the payload has a value that this format cannot express;
-   *     the buffer's writer index is then where it was
+   * @throws IllegalArgumentException if a {@link io.starling.wamp.message.ValuePayload} has an
+   *     object that is not an application value; nothing is written
+   * @throws UnrepresentableException if this format cannot represent a value of the payload; the
+   *     buffer's writer index is unchanged
    */
   void write(Message message, ByteBuf out);
 
   /**
-   * Appends the beginning of a message whose end, from the arguments on, can follow as it was
-   * received: long ones need not be copied.
+   * Appends a message up to its arguments, if the received bytes can supply the rest. This avoids
+   * copying large payloads.
    *
-   * @return the end, to be released by the caller; null when there is none, and nothing was written
+   * @return the rest of the message, which the caller must release; or null if nothing was written
    */
   @Nullable ByteBuf writeBeginning(Message message, ByteBuf out);
 
@@ -79,10 +78,10 @@ public interface Serializer {
   Map<String, Object> kwargs(Payload payload);
 
   /**
-   * Returns the dict that all readable bytes of a buffer are, as application values; for documents
-   * around WAMP that are no message.
+   * Parses a buffer's readable bytes as a dict of application values, for documents that are not
+   * WAMP messages.
    *
-   * @throws ProtocolViolation when the bytes are not exactly one well-formed dict
+   * @throws ProtocolViolation if the bytes are not exactly one well-formed dict
    */
   Map<String, Object> dict(ByteBuf document);
 }

@@ -11,10 +11,10 @@ import io.starling.wamp.uri.UriCache;
  */
 public final class Serializers {
 
-  /** The nesting of lists and dicts that is accepted unless configured otherwise. */
+  /** The default limit on the nesting of lists and dicts. */
   public static final int NESTING_MAX = 512;
 
-  /** The nesting that can be configured at most, and that payloads once accepted may have. */
+  /** The highest configurable nesting limit, which therefore bounds all accepted payloads. */
   public static final int NESTING_LIMIT = 1024;
 
   private static final int URI_CACHE_CAPACITY = 4096;
@@ -23,26 +23,26 @@ public final class Serializers {
   private final Serializer msgpack;
   private final Serializer cbor;
 
-  /** Makes serializers with the default nesting limit. */
+  /** Creates serializers with the default nesting limit. */
   public Serializers() {
     this(NESTING_MAX);
   }
 
   /**
-   * Makes serializers.
+   * Creates serializers.
    *
-   * @param nestingMax the deepest nesting of lists and dicts accepted, the message itself counted;
-   *     2 to 1024
+   * @param nestingMax the deepest nesting of lists and dicts accepted, including the message
+   *     itself; 2 to 1024
    */
   public Serializers(int nestingMax) {
     this(nestingMax, () -> {});
   }
 
   /**
-   * Makes serializers, as {@link #Serializers(int)}.
+   * Like {@link #Serializers(int)}, with a callback for lost precision.
    *
-   * @param onRounded called for each integer that became a float because the receiver's format has
-   *     none as large
+   * @param onRounded called for each integer that becomes a float because it is too large for the
+   *     receiver's format
    */
   public Serializers(int nestingMax, Runnable onRounded) {
     if (nestingMax < 2 || nestingMax > NESTING_LIMIT) {

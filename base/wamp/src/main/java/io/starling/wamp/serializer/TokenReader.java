@@ -11,36 +11,36 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pulls values out of encoded bytes, the same way for each format. {@link #next()} reads a scalar,
- * which is then in the fields {@code integer}, {@code real}, {@code text} and so on, or enters a
- * list or dict, which is then walked with {@link #more()} and left when that is false:
+ * A format-independent pull parser. {@link #next()} reads a scalar into a field such as {@code
+ * integer}, {@code real} or {@code text}, or enters a list or dict. {@link #more()} iterates over
+ * that container, and leaves it when it returns false:
  *
  * <pre>
  *   in.next() == DICT;  while (in.more()) { in.nextKey(); in.next() or in.skip(); }
  * </pre>
  *
- * <p>Works on an array: that of a heap buffer, or a copy of the bytes of a direct buffer. Copying
- * is far cheaper than the checks that a buffer makes for each byte read. A long direct buffer is
- * copied piece by piece as reading goes on, and of what is only passed over, long texts and binary
- * values are not copied at all. JSON does not tell where a text ends, so there it is copied whole.
+ * <p>It reads from an array: a heap buffer's own, or a copy of a direct buffer. Copying is far
+ * cheaper than a buffer's checks on each byte. A long direct buffer is copied in pieces, and long
+ * strings and binary values that are skipped are not copied at all. JSON has no length prefixes, so
+ * it is always copied whole.
  */
-@SuppressWarnings("ReferenceEquality") // Which array it is, and not what is in it.
+@SuppressWarnings("ReferenceEquality") // Compares arrays by identity.
 abstract class TokenReader {
 
-  /** What a container has left when only its end tells. */
+  /** The size of a container that has only an end marker. */
   static final int UNKNOWN = -1;
 
-  /** The digits that an integer may have to be turned into a number. */
+  /** The maximum number of digits in a parsed integer. */
   static final int DIGITS_MAX = 1000;
 
   private static final byte[] NOTHING = {};
 
-  /** What a reader keeps of its copy, unless it {@link #keepsLargeCopies}. */
+  /** The largest scratch array that a reader keeps, unless it {@link #keepsLargeCopies}. */
   static final int SMALL_BYTES = 4 << 10;
 
   private static final int LARGE_BYTES = 2 << 20;
 
-  /** More than this is copied piece by piece; less stays in the processor's cache. */
+  /** Longer inputs are copied in pieces. Shorter ones fit the CPU cache. */
   static final int LONG = 128 << 10;
 
   static final int PIECE = 8 << 10;
@@ -53,7 +53,7 @@ abstract class TokenReader {
   int at;
   int end;
 
-  /** Where the bytes end that are in the array by now: at {@link #end}, but for long buffers. */
+  /** The end of the bytes copied so far. It equals {@link #end}, except for long buffers. */
   int copied;
 
   int depth;
@@ -81,16 +81,16 @@ abstract class TokenReader {
   /** The type of the MessagePack extension read last. */
   int extensionType;
 
-  /** Whether what careless encoders write is taken for what they mean. */
+  /** Whether the quirks of existing encoders are accepted. */
   boolean isLenient;
 
-  /** Whether something of that kind was taken since {@link #begin}. */
+  /** Whether such a quirk was accepted since {@link #begin}. */
   boolean hasForgiven;
 
-  /** Whether the bytes end too early or too late: other messages may be lost with this one. */
+  /** Whether the input is truncated or has trailing bytes, so that other messages may be lost. */
   boolean isTorn;
 
-  /** Whether the texts and binary values that are read from now on are only checked. */
+  /** Whether strings and binary values are only validated, and need not be copied. */
   boolean isPassing;
 
   private @Nullable ByteBuf source;
@@ -142,7 +142,7 @@ abstract class TokenReader {
     isTorn = false;
   }
 
-  /** Lets the bytes go, unless they are in the array that is kept. */
+  /** Drops the references to the input, but keeps the scratch array. */
   final void end() {
     if (bytes != scratch) {
       bytes = NOTHING;
@@ -155,7 +155,7 @@ abstract class TokenReader {
     }
   }
 
-  /** Has bytes in the array that are to be read, as far as the message has them. */
+  /** Copies a range, and at least one piece, into the array, up to the end of the message. */
   private void copy(int from, int to) {
     ByteBuf buffer = source;
     if (buffer != null) {
@@ -166,7 +166,7 @@ abstract class TokenReader {
     }
   }
 
-  /** The next byte is not in the array: copies more, if there is any. */
+  /** Copies the next piece, or throws if the message has ended. */
   final void copyNext() {
     if (at >= end) {
       throw truncated();
@@ -195,7 +195,7 @@ abstract class TokenReader {
     return at - shift;
   }
 
-  /** Goes back to where a value began, its containers left. */
+  /** Rewinds to the start of a value, at its nesting depth. */
   final void reset(int position, int depthThere) {
     at = position;
     depth = depthThere;
@@ -204,16 +204,16 @@ abstract class TokenReader {
   /** Reads a scalar or enters a container. */
   abstract ValueKind next();
 
-  /** Reads the key of a pair; any kind but in JSON. */
+  /** Reads a key. It can be of any kind, except in JSON. */
   abstract ValueKind nextKey();
 
   /** Returns whether the container entered last has another element or pair; if not, leaves it. */
   abstract boolean more();
 
-  /** Passes over one value and checks all of it; iteratively, the nesting is bounded. */
+  /** Skips and validates one value, without recursion and within the nesting limit. */
   abstract void skip();
 
-  /** Passes over an empty dict in its shortest form, which is what most options are. */
+  /** Skips an empty dict in its shortest form, which is the most common options value. */
   abstract boolean skipEmptyDict();
 
   /** Checks that nothing but insignificant bytes follow. */
@@ -223,10 +223,7 @@ abstract class TokenReader {
     }
   }
 
-  /**
-   * Returns the elements or pairs of the container just entered, {@link #UNKNOWN} if only its end
-   * tells.
-   */
+  /** Returns the size of the container just entered, or {@link #UNKNOWN}. */
   abstract int size();
 
   /** Returns whether the value that begins at a position carries a tag, which only CBOR has. */
@@ -240,10 +237,9 @@ abstract class TokenReader {
   }
 
   /**
-   * Returns whether the scalar read last is an id, which is then in {@link #integer}. Encoders of
-   * JavaScript write every integer above 2^32 as a float, in MessagePack and CBOR; such a float is
-   * taken for the id that it is. JSON shows no such difference: there a float is an id only where
-   * reading is lenient.
+   * Returns whether the last scalar is an id, and stores it in {@link #integer}. JavaScript
+   * encoders write integers above 2^32 as floats in MessagePack and CBOR, so whole floats are
+   * accepted. JSON has no such problem, and accepts a float only in lenient mode.
    */
   final boolean isId(ValueKind found) {
     if (found == ValueKind.FLOAT
@@ -257,9 +253,8 @@ abstract class TokenReader {
   }
 
   /**
-   * Returns whether the scalar read last is an integer of at least 0, which is then in {@link
-   * #integer}. Where reading is lenient a float is rounded, but never to 0, which often means
-   * "none".
+   * Returns whether the last scalar is a non-negative integer, and stores it in {@link #integer}.
+   * Lenient mode rounds a float, but never down to 0, which often means "none".
    */
   final boolean isCount(ValueKind found) {
     if (found == ValueKind.FLOAT && isLenient && real >= 0) {
@@ -271,9 +266,9 @@ abstract class TokenReader {
   }
 
   /**
-   * Returns whether the value just read or entered stands for an empty list or dict where reading
-   * is lenient: null, or an empty container of the other kind, which encoders write that know one
-   * kind only. An empty container is left.
+   * Returns whether lenient mode accepts the last value as an empty list or dict. It accepts null,
+   * and an empty container of the other kind, because some encoders have only one kind. The reader
+   * then leaves that container.
    */
   final boolean standsForEmpty(ValueKind found, ValueKind expected) {
     if (!isLenient || found == expected) {
@@ -295,7 +290,7 @@ abstract class TokenReader {
   }
 
   final void setText(byte[] source, int start, int length) {
-    if (text != source) { // Storing a reference costs more than to compare it.
+    if (text != source) { // A comparison is cheaper than a reference store.
       text = source;
     }
     textStart = start;
@@ -337,7 +332,7 @@ abstract class TokenReader {
     }
   }
 
-  /** Checks a text that is not in the array, a piece at a time. */
+  /** Validates a string that is not in the array, piece by piece. */
   private int validEnd(int from, int to) {
     if (piece.length == 0) {
       piece = new byte[PIECE];
@@ -349,7 +344,7 @@ abstract class TokenReader {
       buffer.getBytes(i - shift, piece, 0, count);
       int valid = Utf8.validEnd(piece, 0, count);
       i += valid;
-      // The last character of a piece may go on in the next one.
+      // A piece's last character can continue in the next piece.
       if (valid != count && (i + count - valid == to || count - valid >= Utf8.LENGTH_MAX)) {
         return i;
       }
@@ -368,7 +363,7 @@ abstract class TokenReader {
     return value;
   }
 
-  /** Checks that some bytes follow and returns the index behind them. */
+  /** Makes a range readable in the array, and returns the index after it. */
   final int take(int position, long length) {
     if (length > copied - position || length < 0) {
       checkLeft(position, length);
@@ -377,7 +372,7 @@ abstract class TokenReader {
     return position + (int) length;
   }
 
-  /** Does as {@link #take} for a text or a binary value, which need not be looked at. */
+  /** Like {@link #take}, but does not copy a string or binary value that is being skipped. */
   final int takeText(int position, long length) {
     if (isPassing) {
       checkLeft(position, length);
@@ -386,7 +381,7 @@ abstract class TokenReader {
     return take(position, length);
   }
 
-  /** Checks that so many bytes follow. */
+  /** Throws unless this many bytes remain. */
   final void checkLeft(int position, long length) {
     if (length > end - position || length < 0) {
       throw truncated();

@@ -11,11 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Appends values in the shortest form of a format, the same way for each format. Elements and pairs
- * follow each other; a key is a value followed by {@link #endKey()}.
+ * A format-independent writer that uses each value's shortest encoding. Elements and pairs are
+ * written in sequence, and a key is a value followed by {@link #endKey()}.
  *
- * <p>Collects in an array, which goes to a buffer in one piece: what cannot be written to the end
- * never reaches the buffer.
+ * <p>Output is collected in an array and then flushed at once, so a failed write never reaches the
+ * buffer.
  */
 abstract class TokenWriter {
 
@@ -37,7 +37,7 @@ abstract class TokenWriter {
     this.format = format;
   }
 
-  /** Forgets what was written. */
+  /** Discards the output. */
   void clear() {
     length = 0;
     shrink(KEPT_MAX);
@@ -60,12 +60,12 @@ abstract class TokenWriter {
     length = 0;
   }
 
-  /** Forgets what was written behind a position at which a value begins. */
+  /** Discards the output from the start of a value onward. */
   void rewind(int position) {
     length = position;
   }
 
-  /** Returns whether the format has integers as large as this one. */
+  /** Returns whether the format can represent this integer. */
   boolean hasInteger(BigInteger value) {
     return true;
   }

@@ -7,15 +7,14 @@ import java.math.BigInteger;
 import java.util.Arrays;
 
 /**
- * Writes a payload of one format in another one, value by value, without building objects.
+ * Converts a payload to another format, value by value, without building objects.
  *
- * <p>Where formats differ: binary values are strings of U+0000 and base64 in JSON. Integers keep
- * all digits, but those beyond the 64 bits of MessagePack, which become the nearest float there.
- * Floats stay floats; what JSON cannot express of them (NaN, infinities) and what only CBOR has
- * (undefined) becomes null. MessagePack timestamps become date-time texts, CBOR date-times lose
- * their tag; any other extension becomes a binary value of its bytes. Integers that are keys become
- * strings in JSON, and in MessagePack where they are too large. What is left cannot be expressed:
- * {@link UnrepresentableException}.
+ * <p>In JSON, a binary value is a string of U+0000 and base64. Integers keep all digits, except
+ * that MessagePack gets the nearest float beyond 64 bits. Floats stay floats, but NaN and
+ * infinities become null in JSON. CBOR's undefined becomes null. MessagePack timestamps become
+ * date-time strings, CBOR date-times lose their tag, and other extensions become binary values.
+ * Integer keys become strings in JSON, and in MessagePack if they are too large. Anything else
+ * throws {@link UnrepresentableException}.
  *
  * <p>The recursion is bounded, because the reader bounds the nesting.
  */
@@ -24,14 +23,14 @@ final class Transcoder {
   private final TokenReader in;
   private final TokenWriter out;
 
-  /** The sizes of all containers in order of their beginnings, where the reader cannot tell. */
+  /** The sizes of all containers, in the order of their starts, if the input lacks them. */
   private int[] sizes = new int[64];
 
   private int sizesUsed;
   private final Runnable onRounded;
 
   /**
-   * Makes a transcoder.
+   * Creates a transcoder.
    *
    * @param onRounded called for each integer that became a float
    */
@@ -59,7 +58,7 @@ final class Transcoder {
     }
   }
 
-  /** MessagePack and CBOR want sizes first, which JSON and indefinite CBOR do not tell. */
+  /** MessagePack and CBOR output needs sizes up front, which JSON and indefinite CBOR lack. */
   private boolean mustCount() {
     return out.format != SerializerFormat.JSON && in.format != SerializerFormat.MSGPACK;
   }

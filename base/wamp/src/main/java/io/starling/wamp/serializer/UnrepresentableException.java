@@ -7,7 +7,7 @@ public final class UnrepresentableException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Makes an exception that says which value cannot be expressed in which format. */
+  /** Creates an exception that names the value and the format. */
   public UnrepresentableException(String value, SerializerFormat format) {
     super(value + " cannot be expressed in " + format.wireName(), null, false, false);
   }

@@ -16,10 +16,10 @@ final class Utf8 {
 
   static final long HIGH_BITS = 0x8080808080808080L;
 
-  /** The bytes of the longest sequence. */
+  /** The length of the longest sequence. */
   static final int LENGTH_MAX = 4;
 
-  /** The bytes that are looked at together in long texts. */
+  /** The block size for scanning long strings. */
   private static final int BLOCK = 8 * Long.BYTES;
 
   private Utf8() {}
@@ -162,7 +162,7 @@ final class Utf8 {
     return (b & 0xC0) == 0x80;
   }
 
-  /** Returns the number of bytes that {@link #encode} makes of a text. */
+  /** Returns the number of bytes that {@link #encode} writes for a string. */
   static int encodedLength(String text) {
     int length = text.length();
     int bytes = length;
@@ -190,7 +190,7 @@ final class Utf8 {
         && Character.isLowSurrogate(text.charAt(i + 1));
   }
 
-  /** A long text is copied in blocks, which is worth a temporary array. */
+  /** Copies a long string in bulk, which is worth a temporary array. */
   private static int encodeAscii(String text, byte[] out, int index) {
     int length = text.length();
     if (length >= BLOCK) {
@@ -204,7 +204,7 @@ final class Utf8 {
   }
 
   /**
-   * Writes a text, lone surrogates as U+FFFD, and returns the index behind it.
+   * Writes a string, with lone surrogates as U+FFFD, and returns the index after it.
    *
    * @param count its {@link #encodedLength}
    */
@@ -227,7 +227,7 @@ final class Utf8 {
     return at;
   }
 
-  /** Writes a code point, a surrogate as U+FFFD, and returns the index behind it. */
+  /** Writes a code point, or U+FFFD for a surrogate, and returns the index after it. */
   static int encode(int codePoint, byte[] out, int index) {
     int c = codePoint >= 0xD800 && codePoint < 0xE000 ? 0xFFFD : codePoint;
     int at = index;

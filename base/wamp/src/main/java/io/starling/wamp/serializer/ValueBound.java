@@ -4,41 +4,41 @@ import io.starling.wamp.message.ProtocolViolation;
 import java.util.function.LongConsumer;
 
 /**
- * Bounds the memory of values that are made of a message, and with it the time that takes: objects
- * take many times their octets. It is for what is read at once and soon forgotten.
+ * Limits the memory of a message's parsed values, and thus the parsing time. Objects take many
+ * times their encoded size. Use it only for short-lived values.
  *
  * <p>Threads: belongs to one thread.
  */
 public final class ValueBound implements LongConsumer {
 
-  /** What the values of one message may take on an event loop, in bytes. */
+  /** The limit for one message on an event loop, in bytes. */
   static final long MAX = 16 << 20;
 
   private long left;
 
-  /** Bounds what an event loop reads, which has other clients. */
+  /** Creates the limit for an event loop, which also serves other clients. */
   public ValueBound() {
     this(MAX);
   }
 
   /**
-   * Bounds what another thread reads.
+   * Creates a limit for another thread.
    *
-   * @param bytes what the values may take
+   * @param bytes the memory allowed for the values
    */
   public ValueBound(long bytes) {
     left = bytes;
   }
 
-  /** Begins anew, with the most that the next values may take. */
+  /** Resets the remaining allowance. */
   void begin(long bytes) {
     left = bytes;
   }
 
   /**
-   * Takes memory.
+   * Charges memory.
    *
-   * @throws ProtocolViolation when there is not as much left
+   * @throws ProtocolViolation if the limit is exceeded
    */
   @Override
   public void accept(long bytes) {

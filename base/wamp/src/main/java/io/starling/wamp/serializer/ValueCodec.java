@@ -15,8 +15,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Single application values in one format, for what is no message of WAMP, such as the records of
- * other systems. See {@link io.starling.wamp.message.ValuePayload} for the types of values.
+ * Encodes and decodes single application values outside WAMP messages, such as the records of other
+ * systems. See {@link io.starling.wamp.message.ValuePayload} for the value types.
  *
  * <p>A codec keeps only a few KiB between calls, however large its values were.
  *
@@ -32,7 +32,7 @@ public final class ValueCodec {
   private final TokenWriter out;
   private final PayloadWriter writer;
 
-  /** Makes a codec. */
+  /** Creates a codec for a format. */
   public ValueCodec(SerializerFormat format) {
     this.format = format;
     this.in = Formats.reader(format, Serializers.NESTING_MAX);
@@ -41,10 +41,9 @@ public final class ValueCodec {
   }
 
   /**
-   * Writes a value, in which there may be arguments that were received: {@link
-   * io.starling.wamp.message.EncodedValue}.
+   * Encodes a value, which can contain an {@link io.starling.wamp.message.EncodedValue}.
    *
-   * @throws IllegalArgumentException when it is not of one of the types
+   * @throws IllegalArgumentException if it has an unsupported type
    */
   public byte[] write(@Nullable Object value) {
     out.clear();
@@ -78,10 +77,10 @@ public final class ValueCodec {
   }
 
   /**
-   * Reads what is exactly one value.
+   * Decodes exactly one value.
    *
-   * @param memory as of {@link PayloadReader#args(Payload, LongConsumer)}
-   * @throws ProtocolViolation when it is something else
+   * @param memory as in {@link PayloadReader#args(Payload, LongConsumer)}
+   * @throws ProtocolViolation if the bytes are anything else
    */
   public @Nullable Object read(byte[] encoded, LongConsumer memory) {
     in.begin(Unpooled.wrappedBuffer(encoded), 0, encoded.length);
@@ -95,10 +94,10 @@ public final class ValueCodec {
   }
 
   /**
-   * Makes a payload whose only argument is an encoded value, which is checked and not decoded.
-   * Nobody needs to release it.
+   * Returns a payload whose only argument is an encoded value, which is validated but not decoded.
+   * It needs no release.
    *
-   * @throws ProtocolViolation when the bytes are not exactly one value
+   * @throws ProtocolViolation if the bytes are not exactly one value
    */
   public Payload argument(byte[] encoded) {
     boolean isJson = format == SerializerFormat.JSON;

@@ -1,6 +1,6 @@
 package io.starling.wamp.serializer;
 
-/** What a value is, whatever the format. */
+/** The format-independent type of a value. */
 public enum ValueKind {
   /** Null; also CBOR's undefined, and MessagePack's extension 0 that some encoders use for it. */
   NULL("null"),
@@ -14,7 +14,7 @@ public enum ValueKind {
   BINARY("binary"),
   LIST("list"),
   DICT("dict"),
-  /** What only this format has: an extension type, a tagged or simple value. */
+  /** A format-specific value: an extension type, or a tagged or simple value. */
   EXTENSION("extension");
 
   private final String text;
@@ -23,7 +23,7 @@ public enum ValueKind {
     this.text = text;
   }
 
-  /** Returns the word for violations. */
+  /** Returns the name used in error messages. */
   @Override
   public String toString() {
     return text;

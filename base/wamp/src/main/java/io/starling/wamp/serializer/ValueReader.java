@@ -11,9 +11,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes application values of encoded ones; see {@link io.starling.wamp.message.ValuePayload} for
- * their types. The recursion is bounded, because the reader bounds the nesting. About how many
- * bytes a value takes is told before it is made, to who may refuse it.
+ * Decodes application values; see {@link io.starling.wamp.message.ValuePayload} for their types.
+ * The recursion is bounded, because the reader bounds the nesting. Each value's estimated size is
+ * first charged to a memory consumer, which can refuse it.
  */
 final class ValueReader {
 
@@ -23,10 +23,10 @@ final class ValueReader {
   /** Like {@link #PAYLOAD}, but refuses a dict that repeats a key. */
   static final ValueReader UNAMBIGUOUS = new ValueReader(true, true);
 
-  /** Reads what is in options and details, where JSON strings are always just that. */
+  /** Reads options and details, in which a JSON string is never a binary value. */
   static final ValueReader ENVELOPE = new ValueReader(false, false);
 
-  /** Messages are made of small dicts, whose tables would take most of the memory. */
+  /** A small initial capacity, because the tables of many small dicts would dominate the memory. */
   private static final int FEW = 4;
 
   static final int DICT = 88;
@@ -66,7 +66,7 @@ final class ValueReader {
     };
   }
 
-  /** Returns what a value takes without those that are in it. */
+  /** Returns a value's shallow size. */
   private static long size(ValueKind kind, TokenReader in) {
     return switch (kind) {
       case NULL, BOOL -> 0;
@@ -129,7 +129,7 @@ final class ValueReader {
     return list;
   }
 
-  /** Reads the pairs of the dict just entered; of equal keys the last one counts. */
+  /** Reads the pairs of the dict just entered. For a repeated key, the last value wins. */
   Map<String, @Nullable Object> pairs(TokenReader in, LongConsumer memory) {
     Map<String, @Nullable Object> dict = new LinkedHashMap<>(FEW);
     while (in.more()) {
@@ -144,7 +144,7 @@ final class ValueReader {
     return dict;
   }
 
-  /** Returns what a pair takes without its value. */
+  /** Returns a pair's size without its value. */
   static long pair(String key) {
     return pair(key.length());
   }

@@ -12,7 +12,7 @@ final class ValueWriter {
 
   private static final int NESTING_MAX = 1024;
 
-  /** Who writes arguments that were received. */
+  /** Writes embedded received arguments. */
   interface EncodedValues {
 
     /** For values that are not part of a payload. */
@@ -29,14 +29,14 @@ final class ValueWriter {
   /**
    * Writes a value.
    *
-   * @throws IllegalArgumentException when it is not of one of the types
-   * @throws UnrepresentableException when the format cannot express it, or it is nested endlessly
+   * @throws IllegalArgumentException if it has an unsupported type
+   * @throws UnrepresentableException if the format cannot represent it, or it is nested too deeply
    */
   static void write(@Nullable Object value, TokenWriter out) {
     write(value, out, EncodedValues.NONE);
   }
 
-  /** Writes a value in which there may be arguments that were received. */
+  /** Writes a value that can contain received arguments. */
   static void write(@Nullable Object value, TokenWriter out, EncodedValues encoded) {
     write(value, out, encoded, 0);
   }

@@ -2,7 +2,7 @@ package io.starling.wamp.serializer;
 
 import io.starling.wamp.message.ProtocolViolation;
 
-/** The texts of violations: where, what was expected, what was found. */
+/** Builds violation messages with the location, and the expected and actual value. */
 final class Violations {
 
   private static final int QUOTED_MAX = 64;
@@ -31,9 +31,7 @@ final class Violations {
     return new ProtocolViolation(where + ": " + quoted(value) + " is unknown");
   }
 
-  /**
-   * Returns a text in quotes, cut short: it may be long, and goes back to the peer that sent it.
-   */
+  /** Quotes and truncates a string, because a peer's long input is echoed back to it. */
   private static String quoted(String text) {
     return text.length() <= QUOTED_MAX
         ? '"' + text + '"'

@@ -1,5 +1,5 @@
 /**
- * The serializers: envelopes read and written in one pass on buffers, payloads passed through.
+ * The serializers, which read and write envelopes in one pass, and pass payloads through.
  *
  * <p>Start here: {@link io.starling.wamp.serializer.Serializer}, {@link
  * io.starling.wamp.serializer.Serializers}.
