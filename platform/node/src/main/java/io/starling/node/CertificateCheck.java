@@ -24,9 +24,9 @@ public final class CertificateCheck {
   }
 
   /**
-   * Reads the files of the listeners and the cluster.
+   * Reads the TLS files of the listeners and the cluster.
    *
-   * @throws ConfigException with those that a node could not start with
+   * @throws ConfigException with each problem that would prevent a start
    */
   public static void require(EffectiveConfiguration effective) {
     require(effective, Map.of());
@@ -77,7 +77,6 @@ public final class CertificateCheck {
     Credentials.authorities(tls.authority());
   }
 
-  /** Reads files. */
   @FunctionalInterface
   private interface Reading {
     void run() throws IOException;

@@ -86,10 +86,10 @@ final class Drain {
           Stage.END_SESSIONS,
           Stage.EMPTY_QUEUES);
 
-  /** The most sessions that end at a time. */
+  /** The maximum number of sessions closed per batch. */
   static final int BATCH = 1_000;
 
-  /** The time from one batch to the next, if it does not take longer. */
+  /** The minimum interval between batches. */
   static final Duration PAUSE = Duration.ofMillis(20);
 
   /** The time that sessions without long calls have to come to rest by themselves. */
@@ -122,7 +122,7 @@ final class Drain {
     /** Closes the listeners for clients, and reports the stop to load balancers and peers. */
     void announce();
 
-    /** Sends clients away at the configured rate, at most for a time. */
+    /** Disconnects clients at the configured rate, within a time limit. */
     void pace(Duration most) throws InterruptedException;
 
     /**
@@ -137,36 +137,36 @@ final class Drain {
     void leave();
 
     /**
-     * Ends sessions that are at rest.
+     * Closes idle sessions.
      *
-     * @param most at most so many
-     * @return how many sessions are open then
+     * @param most the maximum number to close
+     * @return the number of sessions still open
      */
     int partFromIdle(int most);
 
     /**
-     * Refuses new calls, so that the sessions that are left come to rest.
+     * Refuses new calls, so that the remaining sessions become idle.
      *
-     * @param evenInCall also of sessions that have calls in flight now
+     * @param evenInCall whether to include sessions with calls in flight
      */
     void comeToRest(boolean evenInCall);
 
     /** Returns the number of sessions with calls in flight. */
     int inCall();
 
-    /** Waits until no session is open, at most for a time. */
+    /** Waits until no session is open, with a timeout. */
     void awaitNobody(Duration most) throws InterruptedException;
 
-    /** Waits for the features' own work, at most for a time, and then interrupts it. */
+    /** Waits for the features' own work, and interrupts it after the timeout. */
     void finishWork(Duration most);
 
     /** Ends all sessions, and answers the calls that are left. */
     void partFromAll();
 
     /**
-     * Waits until nothing is queued for other nodes, at most for a time.
+     * Waits until nothing is queued for other nodes, with a timeout.
      *
-     * @return the fewest bytes that were queued during that time
+     * @return the fewest bytes that were queued during the wait
      */
     long awaitEmptyQueues(Duration most) throws InterruptedException;
 

@@ -28,10 +28,10 @@ final class DrainPace {
     /** Returns the number of sessions with calls in flight. */
     int inCall();
 
-    /** Sends at most so many clients away, and returns their number. */
+    /** Disconnects up to {@code most} clients, and returns their number. */
     int sendAway(int most);
 
-    /** Waits until no session is open, at most for a time. */
+    /** Waits until no session is open, with a timeout. */
     void awaitNobody(Duration most) throws InterruptedException;
   }
 

@@ -66,9 +66,8 @@ public final class Node {
    * Starts a node, and returns when all its listeners are open. A failed start closes all parts.
    *
    * @param version the version of this software
-   * @throws NodeException when an address is taken or the data directory is in use
-   * @throws io.starling.settings.ConfigException when the configuration asks for what is not
-   *     available
+   * @throws NodeException if an address or the data directory is in use
+   * @throws io.starling.settings.ConfigException if the configuration needs something unavailable
    */
   public static Node start(EffectiveConfiguration effective, String version) {
     return start(effective, version, () -> {});
@@ -139,7 +138,7 @@ public final class Node {
     LOG.atInfo().addKeyValue("node", storage.nodeName()).log("node stopped");
   }
 
-  /** Returns how long clients may make {@link #drain} take. */
+  /** Returns how long clients can delay {@link #drain}. */
   public Duration drainMax() {
     Configuration configuration = storage.configuration();
     return configuration
@@ -154,10 +153,7 @@ public final class Node {
     return !cluster.gate().isOpen();
   }
 
-  /**
-   * Returns the open listeners, each with the addresses it listens on, as {@code host:port} or a
-   * path.
-   */
+  /** Returns the addresses of each open listener, as {@code host:port} or a path. */
   public Map<String, List<String>> listeners() {
     return listeners.sockets().addresses();
   }
@@ -170,7 +166,7 @@ public final class Node {
   /**
    * Sets where {@link #reload} reads the configuration. Until then, it reloads only certificates.
    *
-   * @param written gives null when there is no file
+   * @param written returns null if there is no file
    */
   public void reloadFrom(Supplier<@Nullable EffectiveConfiguration> written) {
     admin.reload().from(written);
@@ -191,7 +187,7 @@ public final class Node {
     return listeners.transport().isResponsive(most);
   }
 
-  /** Runs something when this node has left the cluster, or cannot stay in it. */
+  /** Runs an action when this node has left the cluster, or cannot stay in it. */
   public void whenExcluded(Runnable stop) {
     CompletableFuture<?> _ = cluster.news().excluded().thenRun(stop);
   }
@@ -201,7 +197,7 @@ public final class Node {
     return storage.store().isReopenable();
   }
 
-  /** Runs an action, which must not wait, as soon as the node {@link #needsRestart}. */
+  /** Runs an action, which must not block, as soon as the node {@link #needsRestart}. */
   public void whenRestartIsNeeded(Runnable stop) {
     storage.store().whenReopenable(stop);
   }
@@ -219,7 +215,6 @@ public final class Node {
     return realms;
   }
 
-  /** Returns the folder for what the node keeps on disk. */
   public Path dataDirectory() {
     return storage.path();
   }

@@ -14,8 +14,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Sends datagrams to a Unix socket, as {@code sd_notify(3)} does. Java itself has only streams of
- * Unix sockets, and Netty would need an event loop of its own for this.
+ * Sends datagrams to a Unix socket, as {@code sd_notify(3)} does. Java supports only Unix stream
+ * sockets, and Netty would need a separate event loop.
  *
  * <p>Threads: safe for all.
  */
@@ -34,7 +34,7 @@ final class NotifySocket {
    * Opens a socket.
    *
    * @param address a path, or a name in the abstract namespace that begins with {@code @}
-   * @throws IOException when the system gives none
+   * @throws IOException if the address is invalid, or socket creation fails
    */
   @SuppressWarnings("restricted") // The signatures are those of the C library.
   NotifySocket(String address) throws IOException {
@@ -65,7 +65,7 @@ final class NotifySocket {
     }
   }
 
-  /** Sends a text; whether somebody takes it. */
+  /** Sends a datagram, and returns whether that succeeded. */
   boolean send(String text) {
     byte[] content = text.getBytes(StandardCharsets.UTF_8);
     try (Arena arena = Arena.ofConfined()) {

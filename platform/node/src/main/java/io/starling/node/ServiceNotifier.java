@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells systemd, or who speaks its protocol, that the node is ready, reloads, stops, and is alive:
- * {@code sd_notify(3)}. Without a supervisor that listens, all of this does nothing.
+ * Reports readiness, reloads, stops and liveness to systemd or another supervisor that supports
+ * {@code sd_notify(3)}. Does nothing without such a supervisor.
  *
  * <p>Threads: belongs to the thread that starts the node; {@link #trouble} is safe for all.
  */
@@ -24,10 +24,10 @@ public final class ServiceNotifier {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceNotifier.class);
   private static final String READY = "READY=1";
 
-  /** Many times as long as it takes until the node says again that it needs time. */
+  /** Much longer than the interval at which the node requests more time. */
   private static final Duration MORE_TIME = Duration.ofMinutes(1);
 
-  /** What a node takes to close its files when all clients have gone. */
+  /** The time to close the node's files after all clients have left. */
   private static final Duration CLOSING = Duration.ofSeconds(10);
 
   private final @Nullable NotifySocket socket;
@@ -42,7 +42,7 @@ public final class ServiceNotifier {
     this.watchdog = watchdog;
   }
 
-  /** Returns the supervisor that the variables of systemd name. */
+  /** Creates a notifier from systemd's environment variables. */
   public static ServiceNotifier of(Map<String, String> environment) {
     String address = environment.get("NOTIFY_SOCKET");
     if (address == null || address.isEmpty()) {
@@ -61,7 +61,7 @@ public final class ServiceNotifier {
     }
   }
 
-  /** The node needs more time until it is ready, since it waits for others. */
+  /** Extends the supervisor's timeout while the node waits for other nodes. */
   public void needsTime() {
     needsTime(MORE_TIME);
   }
@@ -70,7 +70,7 @@ public final class ServiceNotifier {
     tell("EXTEND_TIMEOUT_USEC=" + TimeUnit.NANOSECONDS.toMicros(more.toNanos()));
   }
 
-  /** Clients can connect; from now on the supervisor is told, if it asks, that the loops turn. */
+  /** Reports readiness. With a watchdog, also starts to report that the event loops respond. */
   public void ready(Node node) {
     tell(READY);
     if (watchdog != null) {
@@ -90,9 +90,9 @@ public final class ServiceNotifier {
   }
 
   /**
-   * Sets what the supervisor shows beside the state of the node, such as {@code systemctl status}.
+   * Sets the status text that {@code systemctl status} shows.
    *
-   * @param what what is wrong; empty when nothing is
+   * @param what the problem; empty if there is none
    */
   public synchronized void trouble(String what) {
     if (!what.equals(trouble)) {
@@ -102,9 +102,9 @@ public final class ServiceNotifier {
   }
 
   /**
-   * The node drains; it is not watched any more, since its loops end.
+   * Reports the stop. The watchdog ends, because the event loops will.
    *
-   * @param most how long clients may make that take
+   * @param most how long clients can delay the drain
    */
   public void stopping(Duration most) {
     thread.shutdown();

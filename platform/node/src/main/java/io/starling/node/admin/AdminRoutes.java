@@ -36,9 +36,9 @@ public final class AdminRoutes {
   private AdminRoutes() {}
 
   /**
-   * Makes the routes.
+   * Creates the routes.
    *
-   * @param suspended when listeners were suspended, by their names
+   * @param suspended the time of each suspension, by listener name
    * @param metrics the result of {@link #metrics}; null if metrics are switched off
    */
   static HttpRoutes of(
@@ -64,7 +64,7 @@ public final class AdminRoutes {
   /**
    * Returns the handler of {@code /metrics}.
    *
-   * @param text writes the metrics, which takes longer than an event loop may
+   * @param text writes the metrics, which is too slow for an event loop
    */
   static HttpRoutes.Handler metrics(MetricsSettings settings, AdminApi api, Supplier<String> text) {
     HttpRoutes.Handler open = exchange -> metrics(exchange, text);

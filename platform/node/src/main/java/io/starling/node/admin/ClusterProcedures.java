@@ -44,7 +44,6 @@ final class ClusterProcedures {
     node.cluster().reports().addAddressed(Departure.QUERY, departure::answer);
   }
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("cluster.status", _ -> status()).returns(ClusterView.SHAPE).at("GET /cluster"),

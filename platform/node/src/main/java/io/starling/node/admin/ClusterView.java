@@ -12,8 +12,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of {@code starling.cluster.status}: times in seconds since 1970, and null for what is
- * not known.
+ * The result of {@code starling.cluster.status}. Times are epoch seconds, and unknown values are
+ * null.
  */
 final class ClusterView {
 
@@ -36,7 +36,7 @@ final class ClusterView {
   /**
    * Returns the cluster as a node sees it.
    *
-   * @param behind how many changes a node is missing; -1 when not known
+   * @param behind the number of changes that a node lacks; -1 if unknown
    */
   static Map<String, @Nullable Object> of(ClusterStatus status, ToLongFunction<UUID> behind) {
     return view(
@@ -45,7 +45,7 @@ final class ClusterView {
         status.warnings());
   }
 
-  /** Returns the answer of a node that is in no cluster. */
+  /** Returns the result for a standalone node. */
   static Map<String, @Nullable Object> alone() {
     return view(
         null, List.of(), List.of("this node is not in a cluster: no cluster is configured"));

@@ -19,14 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The procedures {@code starling.listener.*}, which take a node out of rotation and back without
- * cutting anybody off.
+ * disconnecting clients.
  */
 record ListenerProcedures(OpenListeners listeners) {
 
   /** Bondy's names for groups of listeners that include all client listeners. */
   private static final Set<String> BONDY_PHASES = Set.of("normal", "all");
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("listener.list", _ -> view())
@@ -44,7 +43,7 @@ record ListenerProcedures(OpenListeners listeners) {
             .at("DELETE /listeners/{name}/suspended"));
   }
 
-  /** Returns that somebody may have forgotten a suspended listener. */
+  /** Returns the alarm that reminds operators of a suspended listener. */
   static Condition condition(OpenListeners listeners) {
     return new Condition(
         "listener_suspended",
@@ -82,7 +81,7 @@ record ListenerProcedures(OpenListeners listeners) {
     return view();
   }
 
-  /** Returns the listener that a call names, or all for clients. */
+  /** Returns the listener that a call names, or else all client listeners. */
   private List<String> named(AdminCall call) {
     List<String> all = listeners.ofClients();
     if (!call.has(0)) {

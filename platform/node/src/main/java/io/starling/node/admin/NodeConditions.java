@@ -11,12 +11,11 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** What can be wrong with the disk and the memory of a node. */
+/** The alarm conditions for a node's disk and memory. */
 record NodeConditions(StorageStage storage, ResourceMonitor resourceMonitor) {
 
   private static final long LITTLE = 1 << 30;
 
-  /** Returns the conditions. */
   List<Condition> all() {
     return List.of(
         critical(
@@ -63,7 +62,7 @@ record NodeConditions(StorageStage storage, ResourceMonitor resourceMonitor) {
         : Map.of();
   }
 
-  /** Returns whether a disk has little room left: a tenth, or a GiB where that is less. */
+  /** Returns whether the free space is below both 10% of the disk and 1 GiB. */
   static boolean isLittle(long left, long total) {
     return left < Math.min(total / 10, LITTLE);
   }

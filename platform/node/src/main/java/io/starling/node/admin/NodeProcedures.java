@@ -19,12 +19,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The procedures {@code starling.node.*}, {@code starling.alarm.*} and {@code starling.log.*}.
  *
- * @param status tells how the node is
+ * @param status supplies this node's status
  */
 record NodeProcedures(
     Supplier<Map<String, Object>> status, LastHour lastHour, ClusterHealth health, Reload reload) {
 
-  /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("node.status", _ -> health.status(status))

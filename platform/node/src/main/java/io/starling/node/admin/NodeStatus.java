@@ -19,8 +19,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * The answer of {@code starling.node.status}: what people want to know of a node at first sight.
- * Counts are those since the start; two answers tell the rates.
+ * The result of {@code starling.node.status}: a node's key figures. Counters are totals since the
+ * start, so a rate needs two results.
  */
 final class NodeStatus {
 
@@ -50,7 +50,6 @@ final class NodeStatus {
     this.readiness = node.features().readiness();
   }
 
-  /** Returns the answer at this time. */
   Map<String, Object> view(Map<String, List<String>> listeners, int connections) {
     Runtime runtime = Runtime.getRuntime();
     long used = runtime.totalMemory() - runtime.freeMemory();

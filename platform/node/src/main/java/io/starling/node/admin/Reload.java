@@ -40,7 +40,7 @@ public final class Reload {
   private final CredentialWatch credentials;
   private final HeldEditReview histories;
 
-  /** The files that only a start reads, as they were then. */
+  /** Fingerprints of the files that are read only at startup. */
   private final Map<Path, FileFingerprint> readAtStart;
 
   private Supplier<@Nullable EffectiveConfiguration> source = () -> null;
@@ -95,7 +95,7 @@ public final class Reload {
     return Map.of("yaml", yaml, "restart", restart);
   }
 
-  /** Says where the configuration is read again; before that only certificates are. */
+  /** Sets the source of reloads. Until then, only certificates are reloaded. */
   public synchronized void from(Supplier<@Nullable EffectiveConfiguration> written) {
     source = written;
   }
@@ -115,11 +115,11 @@ public final class Reload {
   }
 
   /**
-   * Reloads.
+   * Reloads the configuration and the certificates.
    *
-   * @return {@code restart}: the keys whose new values count after a restart; and, if there are
-   *     any, {@code rejected}: why files or edits of histories are not in use, by their keys
-   * @throws ConfigException when the configuration is wrong; then all stays as it was
+   * @return {@code restart}: the changed keys that need a restart; and, if there are any, {@code
+   *     rejected}: why files or history edits were not applied, by key
+   * @throws ConfigException if the configuration is invalid; it is then not applied
    */
   public synchronized Map<String, Object> run() {
     EffectiveConfiguration loaded = source.get();

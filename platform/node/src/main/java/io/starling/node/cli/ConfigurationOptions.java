@@ -39,7 +39,7 @@ public final class ConfigurationOptions {
   /** Created by picocli, as a mixin. */
   public ConfigurationOptions() {}
 
-  /** Returns whether there is a file; else the node is in development mode. */
+  /** Without a file, the node is in development mode. */
   boolean hasFile() {
     return file != null;
   }
@@ -49,7 +49,6 @@ public final class ConfigurationOptions {
     overrides = List.copyOf(replacement);
   }
 
-  /** Loads the configuration. */
   public EffectiveConfiguration load() {
     return load(null, 0);
   }
@@ -58,7 +57,7 @@ public final class ConfigurationOptions {
    * Loads the configuration.
    *
    * @param node null unless it is one of several in development mode
-   * @param portOffset what is added to all default ports
+   * @param portOffset added to all default ports
    */
   EffectiveConfiguration load(@Nullable DevelopmentNode node, int portOffset) {
     List<String> folder = dataDir == null ? List.of() : List.of("node.data-dir=" + dataDir);

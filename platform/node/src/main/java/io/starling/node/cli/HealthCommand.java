@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code starling health}: for supervisors that run a command, as those of containers do. */
+/** {@code starling health}, for container health checks and other probes that run a command. */
 @Command(
     name = "health",
     description =
@@ -86,7 +86,7 @@ final class HealthCommand implements Callable<Integer> {
         throw new CommandFailure(
             "starling: cannot check readiness, because the node has no listener named " + LISTENER);
       }
-      return addresses.getFirst(); // Also the address that stands for all leads to this machine.
+      return addresses.getFirst(); // A wildcard address also reaches this machine.
     } catch (IOException _) {
       throw new CommandFailure(
           "starling: no node is ready, because there is no ready file at " + readyFile);

@@ -18,8 +18,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * Which node is started, and with what configuration. One of several nodes in development mode has
- * its ports for itself until this is closed: by then it listens on them.
+ * The options that select a node and its configuration. In development mode, a named node reserves
+ * its ports until this object is closed, by which time it has bound them.
  */
 final class NodeOptions implements AutoCloseable {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
@@ -69,12 +69,11 @@ final class NodeOptions implements AutoCloseable {
     return node != null && !configuration.hasFile();
   }
 
-  /** Returns whether {@code --node} would start the node beside another one. */
+  /** Returns whether this is development mode without {@code --node}. */
   boolean lacksNode() {
     return node == null && !configuration.hasFile();
   }
 
-  /** Loads the configuration. */
   EffectiveConfiguration load() {
     String name = node;
     List<String> overrides = new ArrayList<>();
@@ -122,9 +121,9 @@ final class NodeOptions implements AutoCloseable {
   }
 
   /**
-   * Loads the configuration again; null without a file, since nothing else can have changed.
+   * Reloads the configuration. Returns null without a file, since nothing else can have changed.
    *
-   * @throws ConfigException when it is wrong, or a certificate that it names cannot be used
+   * @throws ConfigException if it is invalid, or names an unusable certificate
    */
   @Nullable EffectiveConfiguration reload() {
     if (!configuration.hasFile()) {

@@ -65,12 +65,12 @@ final class StartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    // Java would remember for ten seconds that a name is unknown: a node whose DNS comes a moment
-    // late would find no other one in that time, and go on alone.
+    // Java caches failed DNS lookups for ten seconds. A node whose DNS is a moment late would find
+    // no peer in that time, and continue alone.
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
     Signals signals = Signals.listen(() -> Runtime.getRuntime().halt(ExitCode.FAILED));
     ServiceNotifier serviceNotifier = ServiceNotifier.of(System.getenv());
-    Node started = start(serviceNotifier); // Which leaves nothing of the configuration behind.
+    Node started = start(serviceNotifier); // Keeps no reference to the configuration.
     HeapShareCheck.run();
     signals.warnOfIgnoredHangup();
     started.reloadFrom(node::reload);
@@ -111,7 +111,7 @@ final class StartCommand implements Callable<Integer> {
     return ExitCode.DONE;
   }
 
-  /** Reloads. What can go wrong is no reason to end a node that serves its clients. */
+  /** Reloads, and returns errors instead of throwing, because they must not stop the node. */
   private static Map<String, Object> reload(Node started, ServiceNotifier serviceNotifier) {
     try {
       Map<String, Object> done = started.reload();

@@ -44,7 +44,7 @@ public final class DataMonitor {
   /** A report's size grows with the square of the members, so a large cluster collects fewer. */
   private static final Duration PAUSE_MIN_PER_MEMBER = Duration.ofMillis(250);
 
-  /** A change of this starts a check. The links between other members do not affect a report. */
+  /** A change in this view starts a check. Links between other members do not affect a report. */
   private record View(
       List<ClusterMember> members, List<ClusterMember> missing, boolean allowsRepair) {
     View {

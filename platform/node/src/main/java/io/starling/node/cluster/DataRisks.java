@@ -5,7 +5,7 @@ import io.starling.kit.data.DataReport.Risk;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a {@link DataReport} means for an operator's command, and the words for it. */
+/** Derives and describes the risks in a {@link DataReport}, for an operator's command. */
 public final class DataRisks {
 
   private DataRisks() {}
@@ -32,7 +32,7 @@ public final class DataRisks {
         + " that no reachable node stores";
   }
 
-  /** Returns why a node cannot be lost now; nothing if it is known that it can. */
+  /** Returns why losing a node now would be unsafe; empty if it is known to be safe. */
   public static List<String> without(DataReport report, String node) {
     List<String> reasons = new ArrayList<>();
     if (!report.isSafeWithout(node)) {

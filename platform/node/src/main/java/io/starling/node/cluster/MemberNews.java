@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Tells what becomes of the members of the cluster: in the log of each node, and to subscribers in
- * the master realm once for all.
+ * Reports membership changes: in each node's log, and once per cluster as an event in the master
+ * realm.
  *
  * <p>Threads: safe for all.
  */
@@ -83,7 +83,7 @@ public final class MemberNews implements MemberListener {
     versions.linked(node, protocol);
   }
 
-  /** Publishes events from now on: what a node finds when it joins is no news to the others. */
+  /** Starts to publish events. Members found while joining are already known to the others. */
   public void publishBy(Router made) {
     router.complete(made);
   }
