@@ -8,24 +8,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a listener waits for connections: {@code host:port}, or the path of a Unix socket.
+ * A listener's address: {@code host:port}, or the path of a Unix socket.
  *
- * <p>A text with a slash is a path. An IPv6 address stands in brackets: {@code [::1]:18080}.
+ * <p>A string with a slash is a path. An IPv6 address is written in brackets: {@code [::1]:18080}.
  */
 public sealed interface BindAddress {
 
   /**
-   * Reads the written form.
+   * Parses an address.
    *
-   * @throws IllegalArgumentException when {@code text} is something else
+   * @throws IllegalArgumentException if {@code text} is malformed
    */
   static BindAddress parse(String text) {
     return text.contains("/") ? new UnixSocket(HomePath.of(text)) : HostPort.parse(text);
   }
 
-  /**
-   * Returns whether only this machine can connect; a host name other than localhost counts as open.
-   */
+  /** Returns whether only this machine can connect; false for any host name except localhost. */
   boolean isLocal();
 
   /**
@@ -60,7 +58,7 @@ public sealed interface BindAddress {
       return new HostPort(host, Integer.parseInt(matcher.group(3)));
     }
 
-    /** Returns the address to bind to; a name is looked up. */
+    /** Returns the address to bind to, resolving a host name. */
     public InetSocketAddress resolve() {
       return new InetSocketAddress(host, port);
     }

@@ -29,11 +29,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that can be set for a node. The records mirror the file; {@link Configurations} loads
- * them.
+ * All settings of a node. The records mirror the file; {@link Configurations} loads them.
  *
  * @param listeners by name: lower-case letters, digits and dashes
- * @param realms no URI twice
+ * @param realms with unique URIs
  */
 public record Configuration(
     @Key(fallback = "1", min = "1", max = "1", doc = "The version of the file's format.")
@@ -70,7 +69,7 @@ public record Configuration(
     checkCluster(node, listeners, cluster);
   }
 
-  /** Returns what is left when the realms have been taken over: they may be many. */
+  /** Returns a copy without the realms, which can be large, for use after they are applied. */
   public Configuration withoutRealms() {
     return new Configuration(
         version, node, listeners, List.of(), security, secrets, store, cluster, limits, transport,
@@ -155,7 +154,7 @@ public record Configuration(
     }
   }
 
-  /** Returns the open listener for other nodes; null for a node that is alone. */
+  /** Returns the enabled cluster listener; null on a standalone node. */
   public @Nullable ListenerSettings clusterListener() {
     return clusterListener(listeners);
   }
@@ -183,12 +182,12 @@ public record Configuration(
     }
   }
 
-  /** Returns what is wrong with the documents of the realms, as faults of the configuration. */
+  /** Converts errors in the realms' documents to configuration errors. */
   public static ConfigException faults(DocumentException ofRealms) {
     return new ConfigException(ofRealms.problems().stream().map(Configuration::problem).toList());
   }
 
-  /** What is doubtful, and what is wrong but tolerated, in the documents of the realms. */
+  /** The warnings and tolerated errors in the realms' documents. */
   record RealmProblems(List<ConfigProblem> warnings, List<ConfigProblem> mistakes) {}
 
   RealmProblems realmProblems() {
@@ -200,7 +199,6 @@ public record Configuration(
         read.mistakes().stream().map(Configuration::problem).toList());
   }
 
-  /** Returns the documents of the realms, for the one who reads them. */
   public List<RealmDocuments.Document> realmDocuments() {
     return documents(realms);
   }
@@ -211,7 +209,7 @@ public record Configuration(
         .toList();
   }
 
-  /** Reads the realms' documents; passwords in clear are left out, since that is fast. */
+  /** Parses the realms' documents. For speed, plaintext passwords are skipped. */
   private static RealmDocuments read(List<RealmEntry> realms, Set<String> secrets) {
     UnaryOperator<String> defined =
         name -> {

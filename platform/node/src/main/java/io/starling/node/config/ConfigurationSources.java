@@ -6,15 +6,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a configuration is loaded from, the weakest first.
+ * The sources of a configuration, lowest precedence first.
  *
  * @param file null for development mode
- * @param environment variables, of which those with the prefix {@code STARLING__} count
+ * @param environment variables; those with the prefix {@code STARLING__} override keys
  * @param settings the values of {@code --set}: {@code key.path=value}
  * @param node null unless this is one of several nodes in development mode
- * @param portOffset what is added to all default ports
+ * @param portOffset added to all default ports
  * @param strict whether an unknown key of a realm is an error, not a warning
- * @param firstUser who can join a node in a container that has no realm; null for nobody
+ * @param firstUser the generated user of a container without realms, or null
  */
 public record ConfigurationSources(
     @Nullable Path file,
@@ -30,12 +30,11 @@ public record ConfigurationSources(
     settings = List.copyOf(settings);
   }
 
-  /** Returns nothing but defaults: development mode. */
+  /** Returns only the defaults, which means development mode. */
   public static ConfigurationSources none() {
     return new ConfigurationSources(null, Map.of(), List.of(), null, 0, false, null);
   }
 
-  /** Returns these sources with {@code file}. */
   public ConfigurationSources withFile(@Nullable Path file) {
     return new ConfigurationSources(
         file, environment, settings, node, portOffset, strict, firstUser);
@@ -47,7 +46,6 @@ public record ConfigurationSources(
         file, environment, settings, node, portOffset, strict, firstUser);
   }
 
-  /** Returns these sources with {@code settings}. */
   public ConfigurationSources withSettings(List<String> settings) {
     return new ConfigurationSources(
         file, environment, settings, node, portOffset, strict, firstUser);
@@ -59,18 +57,16 @@ public record ConfigurationSources(
         file, environment, settings, node, portOffset, strict, firstUser);
   }
 
-  /** Returns these sources with other default ports, each by so much higher. */
   public ConfigurationSources withPortOffset(int portOffset) {
     return new ConfigurationSources(
         file, environment, settings, node, portOffset, strict, firstUser);
   }
 
-  /** Returns these sources, for a check that takes unknown realm keys for errors. */
+  /** Returns these sources, with unknown realm keys treated as errors. */
   public ConfigurationSources withStrictCheck() {
     return new ConfigurationSources(file, environment, settings, node, portOffset, true, firstUser);
   }
 
-  /** Returns these sources, with somebody who can join a node in a container that has no realm. */
   public ConfigurationSources withFirstUser(FirstUser firstUser) {
     return new ConfigurationSources(
         file, environment, settings, node, portOffset, strict, firstUser);

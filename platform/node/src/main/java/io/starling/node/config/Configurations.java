@@ -30,10 +30,10 @@ public final class Configurations {
   private Configurations() {}
 
   /**
-   * Loads what {@code sources} name. Without a file this is development mode: loopback listeners
-   * and the realm {@code realm1}.
+   * Loads a configuration. Without a file, it uses development mode: loopback listeners and the
+   * realm {@code realm1}.
    *
-   * @throws ConfigException with everything that is wrong, one line for each problem
+   * @throws ConfigException with one line for each problem
    */
   public static EffectiveConfiguration load(ConfigurationSources sources) {
     Layers layers = new Layers(sources.strict(), RealmFormat::isText);
@@ -50,10 +50,10 @@ public final class Configurations {
   }
 
   /**
-   * Loads the text of a file.
+   * Parses a configuration from a string.
    *
-   * @param name what the file is called in messages
-   * @throws ConfigException with everything that is wrong
+   * @param name the file name for messages
+   * @throws ConfigException with all problems
    */
   public static EffectiveConfiguration parse(String name, String yaml) {
     return bind(

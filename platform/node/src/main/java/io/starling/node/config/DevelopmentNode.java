@@ -3,9 +3,9 @@ package io.starling.node.config;
 import java.nio.file.Path;
 
 /**
- * One of several nodes on one machine in development mode: what {@code --node} stands for.
+ * One of several local nodes in development mode, named with {@code --node}.
  *
- * @param name its name, and that of its folder in {@code data}
+ * @param name the name of the node, and of its folder in {@code data}
  * @param secret a file with the secret that all nodes of this user share
  */
 public record DevelopmentNode(String name, Path secret) {}

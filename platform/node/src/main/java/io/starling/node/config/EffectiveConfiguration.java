@@ -67,7 +67,6 @@ public final class EffectiveConfiguration {
     this.warnings = List.copyOf(all);
   }
 
-  /** Returns the values. */
   public Configuration configuration() {
     return bound.value();
   }
@@ -137,12 +136,12 @@ public final class EffectiveConfiguration {
     return hostEnvironment == HostEnvironment.DEVELOPMENT;
   }
 
-  /** Returns whether the node runs in a container, whose addresses say nothing to those outside. */
+  /** Returns whether the node runs in a container, whose addresses are meaningless outside. */
   public boolean isInContainer() {
     return hostEnvironment == HostEnvironment.CONTAINER;
   }
 
-  /** Returns whether somebody should be let in with {@link ConfigurationSources#withFirstUser}. */
+  /** Returns whether the node needs {@link ConfigurationSources#withFirstUser}. */
   public boolean lacksFirstUser() {
     return isInContainer()
         && firstUser == null
@@ -150,17 +149,17 @@ public final class EffectiveConfiguration {
         && origin("realms") instanceof Origin.Default;
   }
 
-  /** Returns who can join, where nobody has defined a realm; null where somebody has. */
+  /** Returns the generated user of a container without realms; otherwise null. */
   public @Nullable FirstUser firstUser() {
     return firstUser;
   }
 
-  /** Keys and methods of realms that nobody knows: warnings, which a strict check refuses. */
+  /** Returns the warnings about unknown keys and methods in realms. A strict check refuses them. */
   List<ConfigProblem> unknownInRealms() {
     return unknownInRealms;
   }
 
-  /** Returns what should be told to the operator, but keeps nothing from working. */
+  /** Returns the problems that do not prevent a start. */
   public List<ConfigProblem> warnings() {
     return warnings;
   }
@@ -191,8 +190,8 @@ public final class EffectiveConfiguration {
   }
 
   /**
-   * Returns the effective configuration as YAML that can be loaded again. A comment tells the
-   * origin of each value that is not a default; secrets are hidden.
+   * Returns the effective configuration as YAML that can be loaded again. A comment shows the
+   * origin of each value that is not a default. Secrets are hidden.
    */
   public String render() {
     return bound.render();
@@ -225,7 +224,7 @@ public final class EffectiveConfiguration {
     }
   }
 
-  /** Realms whose security is on, as it is by default, and that no source lets anybody into. */
+  /** Warns of realms that have security enabled, as is the default, but no source. */
   private void warnOfClosedRealms(List<ConfigProblem> warnings) {
     List<RealmEntry> realms = configuration().realms();
     for (int i = 0; i < realms.size(); i++) {

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The defaults that are entries of maps and lists, and so have no place at a record component:
- * listeners that exist by name, and what depends on where the node runs.
+ * The defaults that cannot be declared on a record component, because they are entries of maps and
+ * lists: the predefined listeners, and values that depend on the host environment.
  */
 final class EmbeddedDefaults {
   private static final String CLUSTER = "cluster";
@@ -59,10 +59,10 @@ final class EmbeddedDefaults {
   private EmbeddedDefaults() {}
 
   /**
-   * Puts the defaults below what {@code layers} has.
+   * Adds the defaults to {@code layers}, with the lowest precedence.
    *
    * @param node null unless it is one of several in development mode
-   * @param offset what is added to all default ports
+   * @param offset added to all default ports
    */
   static void addTo(
       Layers layers, HostEnvironment hostEnvironment, @Nullable DevelopmentNode node, int offset) {
@@ -111,7 +111,7 @@ final class EmbeddedDefaults {
     return "'" + text.toString().replace("'", "''") + "'";
   }
 
-  /** Linux tells it at once; Java looks up the address as well, which may take seconds. */
+  /** Prefers {@code /proc}, because Java also resolves the address, which can take seconds. */
   private static String hostName() {
     try {
       return Files.readString(HOST_NAME).strip();

@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Who may read, write and execute a file, written in octal like {@code 0660}.
+ * POSIX file permissions, written in octal like {@code 0660}.
  *
  * @param bits the nine permission bits
  */
 public record FileMode(int bits) {
   private static final Pattern FORM = Pattern.compile("0?[0-7]{3}");
 
-  /** Refuses other bits than the nine of permissions with an {@link IllegalArgumentException}. */
+  /** Throws an {@link IllegalArgumentException} for any bit above the nine permission bits. */
   public FileMode {
     if ((bits & ~0777) != 0) {
       throw new IllegalArgumentException(
@@ -23,9 +23,9 @@ public record FileMode(int bits) {
   }
 
   /**
-   * Reads the written form.
+   * Parses an octal mode.
    *
-   * @throws IllegalArgumentException when {@code text} is something else
+   * @throws IllegalArgumentException if {@code text} is malformed
    */
   public static FileMode parse(String text) {
     if (!FORM.matcher(text).matches()) {
@@ -34,7 +34,6 @@ public record FileMode(int bits) {
     return new FileMode(Integer.parseInt(text, 8));
   }
 
-  /** Returns the permissions as {@code java.nio} takes them. */
   public Set<PosixFilePermission> permissions() {
     Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
     PosixFilePermission[] fromOwnerReadDown = PosixFilePermission.values();

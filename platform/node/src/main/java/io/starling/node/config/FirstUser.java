@@ -3,16 +3,14 @@ package io.starling.node.config;
 import java.util.Locale;
 
 /**
- * Who can join a node in a container for which nobody has defined a realm: one user, of one realm,
- * with a password that only the owner of the data knows.
+ * The generated user of a node that runs in a container without a configured realm. Only the owner
+ * of the data directory knows the password.
  *
- * @param password made at the first start
+ * @param password generated at the first start
  */
 public record FirstUser(String password) {
-  /** The realm. */
   public static final String REALM = "realm1";
 
-  /** The name of the user. */
   public static final String NAME = "app";
 
   /** Returns the realm as YAML. */

@@ -4,24 +4,24 @@ import io.starling.settings.ConfigException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where a node runs, which decides on what it does unless somebody says something else. */
+/** The kind of host that a node runs on, which selects its defaults. */
 enum HostEnvironment {
-  /** The machine of a developer: all on loopback, and a realm that is open. */
+  /** A developer's machine: loopback listeners and an open realm. */
   DEVELOPMENT,
-  /** A server: all on loopback, and no realm. */
+  /** A server: loopback listeners and no realm. */
   SERVER,
-  /** A container: open to what its network lets in, and a realm for one user with a password. */
+  /** A container: listeners on all interfaces, and a realm with one user and a password. */
   CONTAINER;
 
-  /** The variable that an image sets. */
+  /** Set by the container image. */
   static final String VARIABLE = "STARLING_PROFILE";
 
   private static final String IN_CONTAINER = "container";
 
   /**
-   * Returns where the node runs by its environment, and by whether it has a file.
+   * Detects the kind of host from the environment, and from whether there is a configuration file.
    *
-   * @throws ConfigException when the variable has an unknown value
+   * @throws ConfigException if the variable has an unknown value
    */
   static HostEnvironment of(Map<String, String> environment, boolean hasFile) {
     String profile = environment.getOrDefault(VARIABLE, "").strip();
@@ -35,12 +35,12 @@ enum HostEnvironment {
     };
   }
 
-  /** Returns the address that listeners have by default. */
+  /** Returns the listeners' default bind address. */
   String host() {
     return this == CONTAINER ? "0.0.0.0" : "127.0.0.1";
   }
 
-  /** Defaults of single keys, as YAML; null for those that the records have. */
+  /** Returns this host's additional defaults as YAML, or null. */
   @Nullable String defaults() {
     return switch (this) {
       case DEVELOPMENT ->

@@ -20,12 +20,12 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * The section {@code limits}: what one client, and all together, may take. Each limit is counted in
- * a metric when it is reached.
+ * The section {@code limits}: resource limits per client and per node. A metric counts each time
+ * that a limit is reached.
  *
  * @param uploadSize zero for a sixteenth of the heap
  * @param memoryShort in percent of the heap, zero for never
- * @param drainTimeout zero when calls in flight are not waited for
+ * @param drainTimeout zero to not wait for calls in flight
  */
 public record LimitSettings(
     @Key(inline = true, doc = "Limits for one message.") MessageLimits messages,
@@ -91,7 +91,7 @@ public record LimitSettings(
 
   static final int DRAIN_SECONDS = 4;
 
-  /** Refuses what contradicts itself. */
+  /** Refuses contradictory limits. */
   public LimitSettings {
     if (routing.outboundHard() < messages.messageSize().bytes()) {
       throw ConfigException.of(

@@ -27,15 +27,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One entry of the section {@code listeners}.
  *
- * @param type what is spoken on the connections
- * @param enabled whether the listener is opened; null in the constructor means: when {@code bind}
- *     has an address
+ * @param type the protocol
+ * @param enabled whether the listener is opened; if null is passed, whether {@code bind} is set
  * @param bind {@code host:port} for the internet types, one path for {@code raw-unix}
  * @param path begins with a slash
  * @param realms URIs; empty for all realms
  * @param trustedProxies empty when no proxy is trusted
- * @param origins {@code *} or {@code scheme://host[:port]}; pages that administer have to be named,
- *     so an {@code admin-http} listener has no {@code *}
+ * @param origins {@code *} or {@code scheme://host[:port]}; an {@code admin-http} listener drops
+ *     {@code *}, because its origins must be explicit
  * @param tls null when the listener is not encrypted
  * @param serializers not empty
  */
@@ -154,7 +153,7 @@ public record ListenerSettings(
           "\\*|null|[a-z][a-z0-9+.-]*://"
               + "(?:(?:\\*\\.)?[a-z0-9._-]+|\\[[0-9a-f:.]+])(?::[0-9]{1,5})?");
 
-  /** What is spoken on a listener. */
+  /** A listener's protocol. */
   public enum Type {
     /** HTTP, and WAMP over WebSocket. */
     HTTP,
@@ -166,7 +165,7 @@ public record ListenerSettings(
     RAW_UNIX,
     /** MQTT over TCP. */
     MQTT,
-    /** What the nodes of a cluster tell each other. */
+    /** Links between cluster nodes. */
     CLUSTER;
 
     /** Returns the name in the file: {@code admin-http}. */
@@ -176,7 +175,7 @@ public record ListenerSettings(
     }
   }
 
-  /** Refuses what cannot work together with a {@link ConfigException}. */
+  /** Refuses invalid combinations with a {@link ConfigException}. */
   public ListenerSettings {
     bind = List.copyOf(bind);
     realms = List.copyOf(realms);
@@ -298,7 +297,7 @@ public record ListenerSettings(
     }
   }
 
-  /** Returns what the keys of HTTP tell the transport. */
+  /** Returns the transport's HTTP settings. */
   public HttpSettings http() {
     return HttpSettings.DEFAULT
         .withWebSockets(
@@ -309,13 +308,13 @@ public record ListenerSettings(
         .withUpgrades(extraPaths, loginHeaders);
   }
 
-  /** Returns what the authenticator has to know of this listener. */
+  /** Returns this listener's settings for the authenticator. */
   public ListenerPolicy logins() {
     return new ListenerPolicy(
         defaultRealm == null ? null : Uri.of(defaultRealm), Set.copyOf(loginHeaders));
   }
 
-  /** Returns which proxies are believed, and how they tell the client's address. */
+  /** Returns the trusted proxies, and how they report the client's address. */
   public ProxySettings proxies() {
     return new ProxySettings(
         address -> trustedProxies.stream().anyMatch(block -> block.contains(address)),

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param certificate PEM file; null only with {@code developmentCertificate}
  * @param key PEM file; null only with {@code developmentCertificate}
  * @param keyPassword null when the key is not encrypted
- * @param trust PEM file; null when no client certificate is asked for
+ * @param trust PEM file; null when no client certificate is requested
  * @param revocationList null when no client certificate is revoked
  * @param versions not empty
  * @param reloadInterval zero when the files are read only once
- * @param engine whose implementation does the work
+ * @param engine the TLS implementation
  */
 public record ListenerTls(
     @Key(
@@ -74,7 +74,7 @@ public record ListenerTls(
             doc = "TLS implementation: Java's, or BoringSSL (netty-tcnative on Linux).")
         Engine engine) {
 
-  /** Refuses what cannot work together with a {@link ConfigException}. */
+  /** Refuses invalid combinations with a {@link ConfigException}. */
   public ListenerTls {
     versions = List.copyOf(versions);
     if (developmentCertificate && certificate != null) {
@@ -104,9 +104,9 @@ public record ListenerTls(
   }
 
   /**
-   * Returns what the transport does.
+   * Returns the transport's TLS settings.
    *
-   * @param directory where a certificate for development is kept
+   * @param directory where a development certificate is stored
    */
   public TlsSettings settings(Path directory) {
     TlsSettings usual =

@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The section {@code log}: what is logged, and how it looks.
+ * The section {@code log}: levels, format and output.
  *
- * @param levels from the name of a logger to its level
+ * @param levels the levels by logger name
  */
 public record LogSettings(
     @Key(fallback = "info", doc = "Lowest level that is logged.") Level level,
@@ -40,11 +40,11 @@ public record LogSettings(
     ERROR,
     /** Service is degraded. */
     WARN,
-    /** Life of the node. */
+    /** Lifecycle events. */
     INFO,
     /** Why peers are refused. */
     DEBUG,
-    /** Single messages. */
+    /** Individual messages. */
     TRACE
   }
 
@@ -60,7 +60,7 @@ public record LogSettings(
   public enum Output {
     /** Standard error. */
     STDERR,
-    /** Standard output, where the lines about the start are. */
+    /** Standard output, which also has the startup banner. */
     STDOUT
   }
 

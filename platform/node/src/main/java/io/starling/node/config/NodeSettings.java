@@ -71,7 +71,7 @@ public record NodeSettings(
         Duration exitOnDiskStall) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,255}");
 
-  /** Refuses other names with a {@link ConfigException}. */
+  /** Refuses an invalid name with a {@link ConfigException}. */
   public NodeSettings {
     if (!NAME.matcher(name).matches()) {
       throw ConfigException.of(

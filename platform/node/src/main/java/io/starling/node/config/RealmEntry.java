@@ -18,8 +18,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * One entry of the list {@code realms}: what is different from realm to realm. Its keys are in
- * snake_case, as in Bondy's realm documents.
+ * One realm in the list {@code realms}. Its keys are in snake_case, as in Bondy's realm documents.
  *
  * @param uri unique among the realms
  */
@@ -32,17 +31,17 @@ public record RealmEntry(
         Map<String, List<Map<String, Object>>> sections) {
   private static final Pattern URI = Pattern.compile("[^\\s.#]+(?:\\.[^\\s.#]+)*");
 
-  /** Refuses what is not a URI. */
+  /** Refuses an invalid URI. */
   public RealmEntry {
     checkUri("uri", uri);
   }
 
-  /** Returns whether clients are let in without asking who they are. */
+  /** Returns whether clients can join without authentication. */
   public boolean isOpen() {
     return Boolean.FALSE.equals(keys.securityEnabled());
   }
 
-  /** Returns what the router has to know of this realm. */
+  /** Returns this realm's settings for the router. */
   public RealmSettings settings() {
     return new RealmSettings(Uri.of(uri), routing);
   }
@@ -63,7 +62,7 @@ public record RealmEntry(
         .toList();
   }
 
-  /** Returns the document of this realm, without what only the router has to know. */
+  /** Returns this realm's document, without the routing settings. */
   public Map<String, Object> document() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("uri", uri);
@@ -77,7 +76,7 @@ public record RealmEntry(
     return document;
   }
 
-  /** Refuses what is not a URI by WAMP's loose rules. */
+  /** Refuses a URI that is invalid by WAMP's loose rules. */
   static void checkUri(String key, String uri) {
     if (!URI.matcher(uri).matches()) {
       throw ConfigException.of(

@@ -39,7 +39,7 @@ public record SecuritySettings(
     @Key(doc = "Tickets, which users issue for themselves.") TicketSettings ticket,
     @Key(doc = "Tokens from external issuers.") OAuthSettings oauth2) {
 
-  /** Refuses values out of bounds. */
+  /** Refuses an invalid master realm URI. */
   public SecuritySettings {
     RealmEntry.checkUri("master-realm", masterRealm);
   }

@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The section {@code store}: how the node keeps realms and all that belongs to them.
+ * The section {@code store}: how the node stores realms and their content.
  *
- * @param keys null for none
+ * @param keys null for no encryption
  * @param backups null for the folder {@code backups} of the data directory
  */
 public record StorageSettings(
@@ -31,7 +31,6 @@ public record StorageSettings(
         @Nullable Path backups,
     @Key(doc = "Backups that the cluster creates by itself.") BackupSchedule backupSchedule) {
 
-  /** Returns what the store does. */
   public StoreSettings settings() {
     return StoreSettings.defaults()
         .withDisk(disk)
@@ -39,12 +38,12 @@ public record StorageSettings(
         .withConflicts(new MergeRules());
   }
 
-  /** Returns the keys that encrypt what is kept. */
+  /** Returns the store's encryption keys. */
   public KeyRing keyRing() {
     return keys == null ? KeyRing.EMPTY : KeyRing.parse(keys.reveal());
   }
 
-  /** Refuses values out of bounds. */
+  /** Refuses malformed keys, and a backup schedule without a folder. */
   public StorageSettings {
     if (backupSchedule.isEnabled() && backups == null) {
       throw ConfigException.of(

@@ -4,10 +4,10 @@
  *
  * <p>Start here: {@link io.starling.node.config.Configurations} loads, {@link
  * io.starling.node.config.Configuration} is the tree, {@link
- * io.starling.node.config.EffectiveConfiguration} knows where each value comes from. Each key has
- * its default, its bounds and its meaning in one annotation at its record component.
+ * io.starling.node.config.EffectiveConfiguration} knows where each value comes from. One annotation
+ * on a record component declares a key's default, bounds and description.
  *
- * <p>Threads: loading is done by one thread; everything that is returned is immutable.
+ * <p>Threads: one thread loads; all results are immutable.
  */
 @NullMarked
 package io.starling.node.config;
