@@ -13,16 +13,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is wrong with a document: faults, with which it is not served, and warnings.
+ * The problems of a document: faults, which keep it from being served, and warnings.
  *
- * <p>Threads: one.
+ * <p>Threads: not thread-safe.
  */
 public final class Findings {
 
   private static final int MOST = 100;
   private static final int PARENTS_MAX = 5;
 
-  /** By place and text: what several paths share is told once. */
+  /** Pointers with their messages, so that a problem that several paths reach is reported once. */
   private final Set<String> seen;
 
   private final Map<String, List<String>> faults;
@@ -41,7 +41,7 @@ public final class Findings {
   /** The pointer of the document that is being read, if the text has a list of them. */
   private final String root;
 
-  /** Makes one that has nothing yet. */
+  /** Creates empty findings for a caller's document. */
   public Findings() {
     this(Source.CALLER);
   }
@@ -70,19 +70,19 @@ public final class Findings {
   }
 
   /**
-   * Makes one for a file of the configuration, with which a node starts after an upgrade: values
-   * that are {@link #unusable} keep nothing from working.
+   * Creates findings for a configuration file. {@link #unusable} values are only warnings, so that
+   * a node still starts after an upgrade.
    */
   public static Findings ofFile() {
     return new Findings(Source.CONFIGURATION);
   }
 
-  /** Makes one for a document that is served already, whose mistakes keep nothing from working. */
+  /** Creates findings for a document that is already served. Its mistakes are only warnings. */
   public static Findings ofStored() {
     return new Findings(Source.STORE);
   }
 
-  /** Tells what is wrong at a JSON pointer. */
+  /** Reports an error at a JSON pointer. */
   public void fault(String pointer, String text) {
     add(faults, pointer, text);
   }
@@ -107,7 +107,7 @@ public final class Findings {
     add(source == Source.STORE ? ineffective : faults, pointer, text);
   }
 
-  /** Tells what is odd at a JSON pointer, and does no harm. */
+  /** Reports a warning at a JSON pointer. */
   public void warn(String pointer, String text) {
     add(warnings, pointer, text);
   }
@@ -133,12 +133,12 @@ public final class Findings {
     }
   }
 
-  /** Returns whether the document cannot be taken. */
+  /** Returns whether the document must be refused. */
   public boolean hasFaults() {
     return !faults.isEmpty();
   }
 
-  /** Returns the faults, a line each, with their places in the text. */
+  /** Returns one line per fault, with its position in the source text. */
   public List<String> faults(String source) {
     return told(faults, source);
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the same values from YAML as from JSON, and charges their memory.
  *
- * <p>Threads: one, for one text.
+ * <p>Threads: not thread-safe; an instance reads one input.
  */
 final class Yaml extends YamlLoader<@Nullable Object> {
 
@@ -50,7 +50,7 @@ final class Yaml extends YamlLoader<@Nullable Object> {
   /** The wanted lines, by a path that starts with the document's index; 0 until it is read. */
   private final Map<List<String>, Integer> lines = new HashMap<>();
 
-  /** What aliases may still add, so that a short text cannot become a large document. */
+  /** The bytes that aliases may still add, so that short input cannot become a large document. */
   private long aliasRoom;
 
   private Yaml(String source, TextKeys textKeys, LongConsumer memory, boolean isForeign) {
@@ -124,7 +124,7 @@ final class Yaml extends YamlLoader<@Nullable Object> {
   /** Only what JSON would call a number becomes one, so {@code 007} and {@code 0x1F} stay text. */
   @Override
   protected @Nullable Object scalar(YamlNode node, String written) {
-    String text = written.replace(COMMENT, "//"); // Inside a string, it is no comment.
+    String text = written.replace(COMMENT, "//"); // Restores slashes inside a string.
     if (!node.isPlain() || node.tag().orElse("").equals("tag:yaml.org,2002:str")) {
       return text;
     }

@@ -46,7 +46,7 @@ public final class ClassCaches {
   private static final int QUICK_ROUNDS = 5;
   private static final int FULL_ROUNDS = 200;
 
-  /** Who uses a cache. */
+  /** The commands that use a cache. */
   public enum Kind {
     /** {@code starling start}. */
     NODE,

@@ -28,7 +28,7 @@ final class Starter {
     JAVA
   }
 
-  /** What a project has in addition to its page and service. Each includes the one before it. */
+  /** A project's extras, beyond its page and service. Each variant includes the previous one. */
   enum Variant {
     PLAIN,
     POSTGRES,

@@ -20,47 +20,47 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes expressions of the values of a JSON document. What a document defines itself is put in
- * where a path names it, so only what comes from outside is looked up later:
+ * Compiles the values of a JSON document into expressions. The document's own definitions are
+ * inlined, so only paths into the context are resolved at run time:
  *
  * <pre>{@code
  * Compiler compiler = new Compiler(Map.of("variables", variables), path -> null, faults, memory);
  * compiler.compile("{{variables.greeting}}", "/body").valueIn(Map.of());
  * }</pre>
  *
- * <p>A fault is told with its place, and the rest is compiled.
+ * <p>An error is reported with its JSON pointer, and compilation continues.
  */
 public final class Compiler {
 
-  /** Keeps variables from having parts without end by naming each other several times. */
+  /** Bounds the exponential growth of variables that refer to each other several times. */
   private static final int NODES_MAX = 1_000_000;
 
-  /** Keeps them from growing deeper than a thread can follow. */
+  /** Bounds their nesting, to prevent a stack overflow. */
   private static final int DEPTH_MAX = 200;
 
   private static final int POINTER_LENGTH_MAX = 1024;
 
-  /** Is told what is wrong. */
+  /** Receives compilation errors. */
   @FunctionalInterface
   public interface Faults {
 
-    /** Tells of a fault at a JSON pointer. */
+    /** Reports an error at a JSON pointer. */
     void add(String pointer, String text);
   }
 
-  /** Knows what a context will have. */
+  /** Validates paths into the run-time context. */
   @FunctionalInterface
   public interface Outside {
 
-    /** Returns why there will be nothing at a path, or null when there may be something. */
+    /** Returns why a path can never have a value, or null if it can. */
     @Nullable String fault(List<String> names);
   }
 
   /**
    * A value that expressions can name.
    *
-   * @param value as it stands in the document
-   * @param pointer where it stands
+   * @param value as written in the document
+   * @param pointer its JSON pointer
    */
   public record Definition(@Nullable Object value, String pointer) {}
 
@@ -70,7 +70,7 @@ public final class Compiler {
   private final Outside outside;
   private final Faults faults;
 
-  /** Where expressions are that need no context. */
+  /** An empty context, for evaluating constant expressions. */
   private final Context nowhere;
 
   private final IdentityHashMap<Definition, Compiled> compiled = new IdentityHashMap<>();
@@ -83,12 +83,12 @@ public final class Compiler {
   private int deepest;
 
   /**
-   * Makes a compiler.
+   * Creates a compiler.
    *
-   * @param definitions what the document defines, by the first two words of a path
-   * @param outside what the context will have
-   * @param memory for what becomes of the whole document, as of {@link Context}: few variables can
-   *     make long texts
+   * @param definitions the document's definitions, by the first two names of a path
+   * @param outside validates all other paths
+   * @param memory is charged for the whole compiled document, as in {@link Context}, because a few
+   *     variables can expand to long strings
    */
   public Compiler(
       Map<String, Map<String, Definition>> definitions,
@@ -106,7 +106,7 @@ public final class Compiler {
     onReference = listener;
   }
 
-  /** Compiles a definition, so that its faults are told even when nobody names it. */
+  /** Compiles a definition, so that its errors are reported even if it is unused. */
   public void check(Definition definition) {
     nodes = 0;
     try {
@@ -116,7 +116,7 @@ public final class Compiler {
     }
   }
 
-  /** Makes an expression of a value; a faulty part is null. */
+  /** Compiles a value. An invalid part evaluates to null. */
   public Expression compile(@Nullable Object value, String pointer) {
     nodes = 0;
     try {
@@ -181,7 +181,7 @@ public final class Compiler {
     return parent + "/" + name.replace("~", "~0").replace("/", "~1");
   }
 
-  /** An expression that needs no context is what it stands for. */
+  /** Folds an expression that needs no context into its value. */
   private Expression folded(Expression expression) {
     boolean needsNothing =
         switch (expression) {
@@ -208,7 +208,7 @@ public final class Compiler {
     };
   }
 
-  /** Makes constants of all parts that need no context; their members are out of reach then. */
+  /** Turns all parts that need no context into constants. Paths cannot reach into those. */
   public Expression settled(Expression expression) {
     return switch (expression) {
       case Members object -> {
@@ -232,7 +232,7 @@ public final class Compiler {
         : expression;
   }
 
-  /** Keeps the members of objects within reach of paths. */
+  /** Converts a value so that paths can still reach its members. */
   private Expression asExpression(@Nullable Object value) {
     if (!(value instanceof Map<?, ?> map)) {
       return new Constant(value);

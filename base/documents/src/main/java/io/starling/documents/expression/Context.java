@@ -8,18 +8,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where expressions have their values. A short one can make much of little, so all that is made is
- * counted before.
+ * The environment in which expressions are evaluated. A short expression can produce a large value,
+ * so memory is charged before each allocation.
  *
- * @param names what the first words of paths stand for, such as {@code request}
- * @param memory is told the bytes that are about to be taken, and throws what it likes when there
- *     are too many
+ * @param names the values for the first name of a path, such as {@code request}
+ * @param memory receives the bytes about to be allocated, and can throw anything to refuse them
  * @param isOptional accepts the paths that are null if they are missing, instead of an error
  */
 public record Context(
     Map<String, ?> names, LongConsumer memory, Predicate<List<String>> isOptional) {
 
-  /** The most that one value takes which nobody else counts. */
+  /** The memory limit for a value that is not charged to any other account. */
   private static final long VALUE_MAX = 64 << 20;
 
   /** Creates a context in which every missing path is an error. */
@@ -37,8 +36,8 @@ public record Context(
   }
 
   /**
-   * Counts a value that is about to be written, and returns it. An expression may have put the same
-   * list into many places, where it takes nothing until each of them is written.
+   * Charges a value's serialized size, and returns the value. An expression can refer to one list
+   * many times, which costs no memory until it is serialized.
    */
   public <T extends @Nullable Object> T written(T value) {
     take(Sizes.NUMBER);

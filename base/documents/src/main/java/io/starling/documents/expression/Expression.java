@@ -12,11 +12,11 @@ public sealed interface Expression {
   /**
    * Returns the value.
    *
-   * @throws ExpressionException when the context lacks something, or a function cannot take it
+   * @throws ExpressionException if a path is missing, or a function refuses its input
    */
   @Nullable Object valueIn(Context context);
 
-  /** Returns the value in a context that counts it alone: {@link Context#of}. */
+  /** Evaluates in a context with its own memory limit; see {@link Context#of}. */
   default @Nullable Object valueIn(Map<String, ?> names) {
     return valueIn(Context.of(names));
   }
@@ -26,10 +26,7 @@ public sealed interface Expression {
     return false;
   }
 
-  /**
-   * Returns whether the value may depend on what stands at a path of the context, so that who makes
-   * the context knows what it can leave out.
-   */
+  /** Returns whether the value may depend on a path, so that a context can omit unused paths. */
   default boolean needs(List<String> path) {
     return switch (this) {
       case Constant _ -> false;
@@ -85,7 +82,7 @@ public sealed interface Expression {
     }
   }
 
-  /** A text with tags in it. */
+  /** A string with interpolated tags. */
   record Text(List<Expression> parts) implements Expression {
     @Override
     public Object valueIn(Context context) {
@@ -106,7 +103,7 @@ public sealed interface Expression {
     }
   }
 
-  /** What stands at a path of the context. */
+  /** The value at a path of the context. */
   record Path(List<String> names) implements Expression {
     @Override
     public @Nullable Object valueIn(Context context) {
@@ -119,7 +116,7 @@ public sealed interface Expression {
     }
   }
 
-  /** What stands at a path below a value. */
+  /** The value at a path below another value. */
   record Below(Expression source, List<String> names, int from) implements Expression {
     @Override
     public @Nullable Object valueIn(Context context) {
@@ -127,7 +124,7 @@ public sealed interface Expression {
     }
   }
 
-  /** A value that goes through functions. The empty text passes through all. */
+  /** A value piped through functions. The empty string skips all remaining ones. */
   record Pipe(Expression source, List<Step> steps) implements Expression {
     @Override
     public @Nullable Object valueIn(Context context) {

@@ -1,13 +1,13 @@
 package io.starling.documents.expression;
 
-/** An expression is malformed, or has no value in a context. The text says which and why. */
+/** An expression is malformed, or cannot be evaluated in a context. */
 public final class ExpressionException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
   private final boolean isMissing;
 
-  /** Makes one; it has no stack trace, since clients can cause it. */
+  /** Creates an exception without a stack trace, because clients can cause it. */
   public ExpressionException(String text) {
     this(text, false);
   }
@@ -22,7 +22,7 @@ public final class ExpressionException extends RuntimeException {
     return isMissing;
   }
 
-  /** For people. */
+  /** Returns the message. */
   public String text() {
     return String.valueOf(getMessage());
   }

@@ -19,8 +19,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The functions that a value can go through. */
-@SuppressWarnings("ImmutableEnumChecker") // What functions do remembers nothing.
+/** The functions of the expression language. */
+@SuppressWarnings("ImmutableEnumChecker") // The lambdas are stateless.
 public enum Function {
   INTEGER("integer", 0, 0, (value, arguments) -> integer(value)),
   FLOAT("float", 0, 0, (value, arguments) -> real(value)),
@@ -50,11 +50,11 @@ public enum Function {
   ENCODE("base64:encode", 0, 0, (value, arguments) -> encoded(value)),
   DECODE("base64:decode", 0, 0, (value, arguments) -> decoded(text(value)));
 
-  /** Those that copy what they are given, or look at all of it. */
+  /** The functions that copy or scan their whole input. */
   private static final Set<Function> THOROUGH =
       EnumSet.of(MIN, MAX, RANDOM, PUT, MERGE, WITH, WITHOUT, ENCODE, DECODE);
 
-  /** The place of the value among the arguments of {@code merge}. */
+  /** The placeholder for the piped value among the arguments of {@code merge}. */
   private static final String PLACE = "_";
 
   private static final int DIGITS_MAX = 100;
@@ -62,7 +62,6 @@ public enum Function {
   private static final Pattern REAL =
       Pattern.compile("[+-]?[0-9]{1,100}(\\.[0-9]{1,100})?([eE][+-]?[0-9]{1,4})?");
 
-  /** What a function does. */
   private interface Work {
     @Nullable Object apply(@Nullable Object value, List<@Nullable Object> arguments);
   }
@@ -79,7 +78,7 @@ public enum Function {
     this.work = work;
   }
 
-  /** Returns what it is called in expressions. */
+  /** Returns its name in expressions. */
   String word() {
     return word;
   }
@@ -111,9 +110,9 @@ public enum Function {
   }
 
   /**
-   * Applies it.
+   * Applies the function.
    *
-   * @throws ExpressionException when it cannot take the value
+   * @throws ExpressionException if it refuses the value
    */
   @Nullable Object apply(
       @Nullable Object value, List<@Nullable Object> arguments, Context context) {
@@ -128,7 +127,7 @@ public enum Function {
     }
   }
 
-  /** Returns what a copy of a value takes, without copies of what is in it. */
+  /** Returns the size of a shallow copy. */
   private static long copied(@Nullable Object value) {
     return switch (value) {
       case Map<?, ?> map -> Sizes.object(map.size());
@@ -139,9 +138,9 @@ public enum Function {
     };
   }
 
-  // ---------------------------------------------------------------------------- texts and numbers
+  // -------------------------------------------------------------------------- strings and numbers
 
-  /** Returns a value as a part of a text. */
+  /** Formats a value for interpolation. */
   static String text(@Nullable Object value) {
     return switch (value) {
       case String _, Number _, Boolean _, byte[] _ -> ValueText.of(value);
@@ -247,7 +246,7 @@ public enum Function {
     return list.get(number - 1);
   }
 
-  /** Returns some elements of a list; of anything else, a number from one on. */
+  /** Returns {@code number} random elements of a list, or else an integer from 1 to it. */
   private static Object random(@Nullable Object value, int number) {
     if (!(value instanceof List<?> list)) {
       return ThreadLocalRandom.current().nextLong(number) + 1;

@@ -4,14 +4,13 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets something take memory up to a limit. What is left again is not given back, so it bounds the
- * work as well.
+ * Limits the total bytes allocated. Freed memory is not credited, so it bounds the work too.
  *
- * <p>Threads: one.
+ * <p>Threads: not thread-safe.
  */
 public final class MemoryLimit implements LongConsumer {
 
-  /** What any document may take, and how many times its own size more than that. */
+  /** The fixed part of a document's limit. A multiple of its size is added. */
   private static final long DOCUMENT = 4 << 20;
 
   private static final int OF_ITS_SIZE = 16; // Large ones take 7 times as much.
@@ -20,7 +19,7 @@ public final class MemoryLimit implements LongConsumer {
   private long taken;
 
   /**
-   * Makes a limit.
+   * Creates a limit.
    *
    * @param max in bytes
    */
@@ -28,17 +27,15 @@ public final class MemoryLimit implements LongConsumer {
     this.max = max;
   }
 
-  /**
-   * Returns the limit of what becomes of a document: much more than it is only if that is little.
-   */
+  /** Returns the limit for compiling a document: 4 MiB plus 16 times its size. */
   public static MemoryLimit ofDocument(@Nullable Object document) {
     return new MemoryLimit(DOCUMENT + OF_ITS_SIZE * Sizes.of(document));
   }
 
   /**
-   * Takes memory.
+   * Charges memory.
    *
-   * @throws ExpressionException when that is more than there may be
+   * @throws ExpressionException if the total exceeds the limit
    */
   @Override
   public void accept(long bytes) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the texts of a document.
+ * Parses a document's strings.
  *
  * <pre>
  *   text      without {{, or one tag, or "..." with any number of tags
@@ -19,7 +19,7 @@ import java.util.Map;
  *   argument  word, 'word', tag, $map, or [argument, argument]
  * </pre>
  *
- * <p>Spaces do not count, but between single quotes.
+ * <p>Spaces in a tag are ignored, except between single quotes.
  */
 final class Parser {
 
@@ -29,11 +29,11 @@ final class Parser {
   private static final String EMPTY_MAP = "$map";
   private static final int NESTING_MAX = 64;
 
-  /** Says what a path stands for. */
+  /** Resolves paths. */
   interface References {
 
     /**
-     * Returns the expression behind a path.
+     * Returns the expression that a path refers to.
      *
      * @throws ExpressionException when there is none
      */
@@ -51,7 +51,7 @@ final class Parser {
   }
 
   /**
-   * Reads a text.
+   * Parses a string.
    *
    * @throws ExpressionException when it is malformed
    */
@@ -168,7 +168,7 @@ final class Parser {
     return new Constant(word.equals(EMPTY_MAP) ? Map.of() : word);
   }
 
-  /** Reads up to one of some characters, or to what ends any word. */
+  /** Reads up to one of the characters in {@code ends}, a pipe or a double brace. */
   private String word(String ends) {
     StringBuilder word = new StringBuilder();
     while (at < text.length()
@@ -187,7 +187,7 @@ final class Parser {
     return word.toString();
   }
 
-  /** Texts that were copied from a page may have spaces that do not break. */
+  /** Includes no-break spaces, which text copied from a web page can contain. */
   private static boolean isSpace(char character) {
     return Character.isWhitespace(character) || Character.isSpaceChar(character);
   }

@@ -5,12 +5,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * About how many bytes of the heap the values of documents take. An object of a few members takes
- * ten times its text, and an empty one fifty times.
+ * Estimates the heap size of document values, in bytes. A small object takes ten times the size of
+ * its JSON, and an empty one fifty times.
  */
 public final class Sizes {
 
-  /** A number that is no small integer. */
+  /** A boxed number, other than a small integer. */
   public static final long NUMBER = 16;
 
   /** A member of an object, without its value; its name is one that many objects share. */
@@ -23,7 +23,7 @@ public final class Sizes {
   private static final long LIST = 64;
   private static final long TEXT = 48;
 
-  /** Small objects share their names, large ones have each their own. */
+  /** The number of members whose names are assumed to be shared with other objects. */
   private static final int OFTEN_ALIKE = 16;
 
   private Sizes() {}
@@ -43,7 +43,7 @@ public final class Sizes {
     return LIST + ELEMENT * elements;
   }
 
-  /** Returns a text or a binary value. */
+  /** Returns the size of a string or binary value. */
   public static long text(long length) {
     return TEXT + length;
   }
@@ -69,7 +69,7 @@ public final class Sizes {
     return (bytes.length + 2L) / 3 * 4;
   }
 
-  /** Returns a value with all that is in it. */
+  /** Returns the deep size of a value. */
   public static long of(@Nullable Object value) {
     return switch (value) {
       case Map<?, ?> object -> {

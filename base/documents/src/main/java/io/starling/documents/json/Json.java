@@ -38,13 +38,13 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON texts as application values of WAMP, and back: of requests, and of the command line. A
- * binary value is a string of U+0000 and base64, as in WAMP's JSON (WAMP, "Binary Data in JSON").
+ * Converts between JSON and WAMP application values, for requests and the command line. A binary
+ * value is a string of U+0000 and base64, as in WAMP's JSON (WAMP, "Binary Data in JSON").
  */
 public final class Json {
   private static final int NESTING_MAX = 512;
 
-  /** Large documents are made of small objects, whose tables would take most of the memory. */
+  /** A small initial capacity, because hash tables would dominate a document of small objects. */
   private static final int FEW = 4;
 
   private static final int DIGITS_MAX = 100;
@@ -60,11 +60,11 @@ public final class Json {
   /** A factory keeps thousands of the keys that it has parsed, so each parser needs a copy. */
   private static final JsonFactory FACTORY = factory().build();
 
-  /** Keeps no keys. Short texts gain less from shared keys than a copy costs. */
+  /** Keeps no keys. For short input, copying a factory costs more than sharing keys saves. */
   private static final JsonFactory SHORT_TEXTS =
       factory().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
 
-  /** For files that people write, who like to comment them. */
+  /** Allows comments, for hand-written files. */
   private static final JsonFactory COMMENTED =
       factory().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
 
@@ -79,13 +79,13 @@ public final class Json {
                     .maxDocumentLength(LENGTH_MAX)
                     .build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES); // Which clients make up.
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES); // Clients choose the names.
   }
 
-  /** A value that is written already, and goes into others as it is: what many are told. */
+  /** Serialized JSON that is embedded verbatim, for a value that has many receivers. */
   public record Written(String json) {}
 
-  /** How the values are written that JSON has no type for. */
+  /** How to write values for which JSON has no type. */
   private enum Dialect {
     /** Bytes and floats keep their type when they are read again. */
     WAMP,
@@ -107,8 +107,8 @@ public final class Json {
   /**
    * Reads exactly one value.
    *
-   * @param memory is told about how many bytes are needed before they are taken, and may throw:
-   *     objects take many times their text
+   * @param memory receives the estimated bytes before each allocation, and may throw; objects take
+   *     many times the size of their JSON
    * @throws IllegalArgumentException when {@code text} is something else
    */
   public static @Nullable Object read(String text, LongConsumer memory) {
@@ -116,9 +116,9 @@ public final class Json {
   }
 
   /**
-   * Reads exactly one value in UTF-8, without a copy of it all.
+   * Reads exactly one value in UTF-8, without copying the whole input.
    *
-   * @param memory as of {@link #read(String, LongConsumer)}
+   * @param memory as in {@link #read(String, LongConsumer)}
    * @throws IllegalArgumentException when {@code octets} are something else
    */
   public static @Nullable Object read(byte[] octets, LongConsumer memory) {
@@ -160,7 +160,7 @@ public final class Json {
     return read(() -> COMMENTED.copy().createParser(unmarked(text)), memory);
   }
 
-  /** Finds the lines on which the values of JSON pointers begin, in a text that is JSON. */
+  /** Returns the line on which each JSON pointer's value begins. The text must be valid JSON. */
   public static Map<String, Integer> linesOf(String text, Set<String> pointers) {
     try (JsonParser parser = COMMENTED.copy().createParser(unmarked(text))) {
       return PointerLines.find(parser, pointers);
@@ -169,7 +169,7 @@ public final class Json {
     }
   }
 
-  /** Returns a text without the byte-order mark that some programs put before it. */
+  /** Removes a leading byte-order mark. */
   private static String unmarked(String text) {
     return text.startsWith(MARK) ? text.substring(MARK.length()) : text;
   }
@@ -202,10 +202,9 @@ public final class Json {
   }
 
   /**
-   * Reads an argument of the command line. What begins with a bracket, a brace or a quote has to be
-   * JSON; of the rest, JSON is taken as such, and anything else is a text, word for word.
+   * Parses a command-line argument as JSON, or else takes it as a literal string.
    *
-   * @throws IllegalArgumentException when it has to be JSON and is not
+   * @throws IllegalArgumentException if it begins with a bracket, brace or quote, but is not JSON
    */
   public static @Nullable Object readArgument(String text) {
     if (!text.isEmpty() && "[{\"".indexOf(text.charAt(0)) >= 0) {
@@ -214,7 +213,7 @@ public final class Json {
     return readOrText(text);
   }
 
-  /** Reads a text as JSON if it is JSON, or else as the text it is. */
+  /** Parses JSON, or returns the string itself if it is not valid JSON. */
   public static @Nullable Object readOrText(String text) {
     try {
       return read(text);
@@ -308,7 +307,7 @@ public final class Json {
     };
   }
 
-  /** Returns what a value takes without those that are in it. */
+  /** Returns a value's shallow size. */
   private static long size(JsonToken token, JsonParser parser) throws IOException {
     return switch (token) {
       case START_OBJECT -> Sizes.object(0);
