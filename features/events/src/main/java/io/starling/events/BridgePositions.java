@@ -39,7 +39,7 @@ final class BridgePositions {
     this.features = features;
   }
 
-  /** Makes a new or edited entry count at once. */
+  /** Invalidates the cache, so that a new or edited entry takes effect at once. */
   void readersChanged() {
     edits.incrementAndGet();
   }

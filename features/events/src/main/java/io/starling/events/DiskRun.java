@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events of one log in order, in the form on disk.
+ * Events of one log in order, in their stored form.
  *
  * @param entries the events
- * @param numbers those of the events if other topics were left out; otherwise empty
+ * @param numbers the events' numbers if other topics were left out; otherwise empty
  * @param previous see {@link EventRun#previous}
  * @param lineage see {@link LogStarts}
  */
@@ -156,7 +156,7 @@ record DiskRun(
     return out.array();
   }
 
-  /** Reads what another node has written. */
+  /** Reads the runs that another node has sent. */
   static List<DiskRun> read(ByteBuffer in) {
     List<DiskRun> runs = new ArrayList<>();
     Mark previous = null;

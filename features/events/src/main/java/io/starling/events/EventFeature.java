@@ -49,13 +49,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The part of a node that keeps retained events and those of durable histories, in the folder
- * {@code events}.
- */
+/** The feature that stores retained events and durable histories, in the folder {@code events}. */
 public final class EventFeature implements Feature, StoredData {
 
-  /** The metrics of this feature. */
   public static final Metrics METRICS = new Metrics("starling.events");
 
   private static final Metric QUEUED_BYTES =
@@ -79,7 +75,7 @@ public final class EventFeature implements Feature, StoredData {
   private final CompletableFuture<Router> started = new CompletableFuture<>();
 
   /**
-   * Makes the feature of a node, and reads the retained events.
+   * Creates the feature, and loads the retained events.
    *
    * @param consumers returns the saved positions of a history's consumers
    * @param deadLetters returns the positions before the dead letters in a history
@@ -231,7 +227,7 @@ public final class EventFeature implements Feature, StoredData {
     named().stream()
         .filter(storage::isStored)
         .forEach(history -> router.takeUp(history.realm(), System.nanoTime()));
-    storage.awaitNames(); // Publishers who were not answered are the first to come.
+    storage.awaitNames(); // Unacknowledged publishers retry first.
     storage.follow(this::named);
     losses.start();
     started.complete(router);

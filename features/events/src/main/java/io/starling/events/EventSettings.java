@@ -4,9 +4,9 @@ import io.starling.settings.Key;
 import io.starling.settings.Schema;
 
 /**
- * What the events of all durable histories share.
+ * The settings that all durable histories share.
  *
- * @param queueSize the most bytes of events that wait for the disk
+ * @param queueSize the maximum bytes of events that wait for the disk
  * @param spaceLeft the bytes that are left free on the disk
  * @param repairRate in bytes per second
  */
@@ -38,6 +38,5 @@ public record EventSettings(
             doc = "Bytes per second that this node sends to rebuild lost replicas.")
         long repairRate) {
 
-  /** The defaults. */
   public static final EventSettings DEFAULT = Schema.defaults(EventSettings.class);
 }

@@ -59,7 +59,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   private static final long NAMES_SECONDS = 10;
   private static final Duration RETAINED_PAUSE = Duration.ofSeconds(1);
 
-  /** A history by what the settings name. */
+  /** Identifies a history by its realm and topic pattern. */
   public record Name(Uri realm, MatchPolicy match, Uri uri) {
 
     @Override
@@ -69,7 +69,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   }
 
   /**
-   * What a history gets from the storage when it is opened.
+   * The dependencies of an open history.
    *
    * @param readers see {@link HistoryContext#readers}
    * @param unawaitedReaders see {@link HistoryContext#unawaitedReaders}
@@ -100,15 +100,15 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   private volatile @Nullable Supplier<Collection<Name>> named;
   private volatile boolean isClosing;
 
-  /** Makes a storage without a node around it. */
+  /** Creates a standalone storage, without a node. */
   public EventStorage(Path folder, EventSettings settings, JournalKeys keys, Clock clock) {
     this(folder, settings, keys, clock, HistoryContext.NONE);
   }
 
   /**
-   * Makes a storage; the folder is made when there is something to keep.
+   * Creates a storage. Its folder is created on the first write.
    *
-   * @param folder of its own
+   * @param folder used by nothing else
    * @param keys encrypt the events
    */
   public EventStorage(
@@ -293,7 +293,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     return retained;
   }
 
-  /** Reads the retained events of these realms, before anybody asks for them. */
+  /** Loads these realms' retained events ahead of their use. */
   public void readRetained(Collection<Uri> realms) {
     retained.read(realms);
   }
@@ -303,9 +303,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     return Files.isDirectory(folders.of(history));
   }
 
-  /**
-   * Waits until the open histories have told the names of their latest events, but not for long.
-   */
+  /** Waits, with a timeout, until the open histories have loaded their latest deduplication ids. */
   public void awaitNames() {
     CompletableFuture.allOf(
             open.values().stream()
@@ -315,12 +313,12 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
         .join();
   }
 
-  /** Forgets what was read, when all realms have their retained events. */
+  /** Frees the loaded retained events, once all realms have taken them. */
   public void forgetRead() {
     retained.forgetRead();
   }
 
-  /** Returns what has events to write and cannot, with the reason. */
+  /** Returns the histories and retained events whose writes fail, with the reason. */
   public Map<String, String> troubles() {
     Map<String, String> troubles = new TreeMap<>(retained.troubles());
     open.forEach(
@@ -333,7 +331,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     return troubles;
   }
 
-  /** Returns the histories whose latest events are on fewer nodes than they shall be. */
+  /** Returns the histories whose latest events lack replicas, or that have damaged events. */
   public Map<String, String> copiesMissing() {
     boolean isAlone = context.isOnlyMember();
     Map<String, String> missing =
@@ -376,7 +374,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     return found;
   }
 
-  /** Returns whether the disk has as much room as the settings want to be left. */
+  /** Returns whether the disk has at least {@code events.space-left} free. */
   public boolean hasSpace() {
     return work.logs().hasSpace();
   }
@@ -425,24 +423,23 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     context.published(realm, topic, onDisk);
   }
 
-  /** Deletes the events of a realm that is gone, soon: another one of its name inherits nothing. */
+  /** Deletes a removed realm's events in the background. A new realm of its name inherits none. */
   public void removeRealm(Uri realm) {
     removed.end(name -> name.realm.equals(realm));
     retained.removeRealm(realm);
-    Path aside = folders.setAside(realm); // At once, since another one may begin there.
+    Path aside = folders.setAside(realm); // Now, because a new realm may reuse the name.
     work.write(() -> FileFolder.delete(aside));
   }
 
   /**
-   * Closes histories that no settings name any more, within a minute, and deletes them a week
-   * later.
+   * Closes histories that are no longer configured within a minute, and deletes them a week later.
    */
   public void follow(Supplier<Collection<Name>> settings) {
     named = settings;
     work.hourly(() -> removed.sweep(settings.get()));
   }
 
-  /** Looks after the bounds of histories, and closes those that no settings name any more. */
+  /** Applies the retention limits, and closes the histories that are no longer configured. */
   void tidy() {
     compareClocks();
     work.write(() -> clockSaver.saveIfChanged(logs()));
@@ -453,7 +450,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     logs().forEach(ReplicatedLog::tidy);
   }
 
-  /** Ends when all events are on disk, or cannot be written. */
+  /** Waits, with a timeout, for the queued events to be written, and closes the files. */
   @Override
   public void close() {
     isClosing = true;

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the histories of a node share: the threads, clocks and files of their logs.
+ * The threads, clocks and open files that a node's histories share.
  *
  * <p>Threads: safe for all.
  */
@@ -38,9 +38,9 @@ final class EventWork extends LogThreads {
   private final AtomicBoolean hasStarted = new AtomicBoolean();
 
   /**
-   * Makes it without any thread.
+   * Starts no thread yet.
    *
-   * @param folder on the disk that the events are on
+   * @param folder on the disk that holds the events
    */
   EventWork(Path folder, EventSettings settings, Clock clock) {
     super("events");
@@ -82,10 +82,10 @@ final class EventWork extends LogThreads {
   }
 
   /**
-   * Looks after the disk from now on; without effect when it does already.
+   * Starts the periodic tasks, unless they are running.
    *
-   * @param often runs once a second, and does not wait for the disk
-   * @param seldom runs once a minute, as that does
+   * @param often runs once a second, and must not wait for the disk
+   * @param seldom runs once a minute, and must not wait either
    */
   void start(Runnable often, Runnable seldom) {
     if (hasStarted.compareAndSet(false, true)) {
@@ -95,7 +95,7 @@ final class EventWork extends LogThreads {
     }
   }
 
-  /** Runs something that may wait for the disk, now and every hour. */
+  /** Runs a task that may wait for the disk, now and every hour. */
   void hourly(Runnable task) {
     GuardedWork sweep = new GuardedWork("events-sweep");
     repeat(
@@ -122,16 +122,15 @@ final class EventWork extends LogThreads {
     return retention.millis(age);
   }
 
-  /** Looks how much room the disk has. */
   private void measureSpace() {
     try {
       logs.setHasSpace(Files.getFileStore(folder).getUsableSpace() >= settings.spaceLeft());
     } catch (IOException unknown) {
-      logs.setHasSpace(true); // Writing will tell, or has yet to make the folder.
+      logs.setHasSpace(true); // The folder may not exist yet. Writes report other errors.
     }
   }
 
-  /** Ends the threads when they have done what they were given. */
+  /** Stops the threads after their queued tasks. */
   @Override
   public void close() {
     super.close();

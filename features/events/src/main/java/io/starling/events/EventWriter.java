@@ -12,10 +12,10 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes events as they are on disk: an octet for the version, then what nodes tell each other of
- * an event, with all names spelt. The stamp of its retention is its position. An event with {@link
- * ReplicaWatermarks} has them between the two, as a text with its length. Before all that, an event
- * with a name has an octet that says so, and three such texts: publisher, topic and name.
+ * Encodes events for the disk: a version byte, then the event in the cluster's wire format, with
+ * all names spelled out. Its retention stamp is its position. Any {@link ReplicaWatermarks} are
+ * between the two, as a length-prefixed string. An event with a deduplication id starts with a
+ * marker byte and three such strings: publisher, topic and id.
  *
  * <p>Threads: belongs to one thread.
  */
@@ -32,7 +32,6 @@ final class EventWriter {
     this.realm = realm;
   }
 
-  /** Returns an event for a journal. */
   JournalEntry write(Entry entry, @Nullable Place watermarks) {
     ByteBuf buffer = Unpooled.buffer((int) Math.min(entry.event().bytes(), 1 << 20));
     Name name = entry.event().name();

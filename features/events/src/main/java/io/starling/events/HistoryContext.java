@@ -11,13 +11,13 @@ import io.starling.wamp.uri.Uri;
 import java.util.List;
 
 /**
- * What the rest of a node knows of its durable histories.
+ * The services that durable histories need from their node.
  *
  * <p>Threads: safe for all; only {@link #saveDeletedLate} waits.
  */
 public interface HistoryContext {
 
-  /** For histories by themselves. */
+  /** For histories without a node. */
   HistoryContext NONE = new HistoryContext() {};
 
   /** Returns how often a realm of this name was removed. */
@@ -35,7 +35,7 @@ public interface HistoryContext {
     return 0;
   }
 
-  /** Returns what removes the erased events from the logs of a history. */
+  /** Returns the redaction that removes erased events from a history's logs. */
   default Redaction erased(Name history) {
     return Redaction.NONE;
   }

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where histories are: {@code FOLDER/REALM/MATCH-URI}, with {@code %XX} for what is odd in a file's
- * name. The retained events of a realm are in {@code FOLDER/REALM/retained}.
+ * The folder layout. A history is in {@code FOLDER/REALM/MATCH-URI}, with unsafe characters escaped
+ * as {@code %XX}. A realm's retained events are in {@code FOLDER/REALM/retained}.
  */
 record HistoryFolders(Path folder, FolderCase letterCase) {
 
@@ -37,7 +37,7 @@ record HistoryFolders(Path folder, FolderCase letterCase) {
   private static final String PLAIN =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
 
-  /** No realm has such a folder, since none begins with a dot. */
+  /** Cannot clash with a realm's folder, which never begins with a dot. */
   private static final String REMOVED = ".removed-";
 
   private static final String UNCOUNTED = ".uncounted-";
@@ -53,7 +53,7 @@ record HistoryFolders(Path folder, FolderCase letterCase) {
 
   private static final Pattern GENERATION_AND_HISTORY = Pattern.compile("(\\d{1,18})-(.+)");
 
-  /** File systems take 255 bytes. */
+  /** File systems limit names to 255 bytes. */
   private static final int NAME_MAX = 160;
 
   HistoryFolders(Path folder) {
@@ -119,7 +119,7 @@ record HistoryFolders(Path folder, FolderCase letterCase) {
     return of(realm).resolve(RETAINED);
   }
 
-  /** Gives the folder of a realm another name, under which nobody looks for it. */
+  /** Renames a realm's folder for deletion, and returns its new path. */
   Path setAside(Uri realm) {
     Path aside = unusedName();
     try {
@@ -250,7 +250,7 @@ record HistoryFolders(Path folder, FolderCase letterCase) {
     }
   }
 
-  /** Returns what the names in a history's folder have behind a prefix. */
+  /** Returns the suffixes of the file names in a folder that have a prefix. */
   static List<String> behind(String prefix, Path folder) throws IOException {
     return Folder.suffixes(prefix, FileFolder.list(folder));
   }

@@ -79,12 +79,14 @@ final class HistoryLosses {
     this.abandoned = new AbandonedPositions(realms.secrets());
   }
 
-  /** Takes up the changes made while the node was down, before any reader runs; waits. */
+  /** Applies the changes made while the node was down, before any reader runs. Blocks. */
   void start() {
     compareAll().forEach(Runnable::run);
   }
 
-  /** Returns what saves the abandoned positions. The store's thread needs this lock for that. */
+  /**
+   * Returns tasks that save the abandoned positions. The store's thread needs this lock for them.
+   */
   private synchronized List<Runnable> compareAll() {
     hasStarted = true;
     List<Runnable> saves = new ArrayList<>();

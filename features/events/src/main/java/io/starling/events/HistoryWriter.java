@@ -67,7 +67,7 @@ final class HistoryWriter implements LogUser<Entry> {
   private volatile boolean hasEnded;
   private volatile @Nullable ExpiryHold expiryHold;
 
-  /** The own log after whose events the stamps continue. */
+  /** The local log whose latest stamp has been restored. */
   private volatile @Nullable LocalLog resumed;
 
   /** The highest stamp that a {@link #restamp} has passed. Guarded by this. */
@@ -264,7 +264,7 @@ final class HistoryWriter implements LogUser<Entry> {
     return known.hold;
   }
 
-  /** Later events of this node follow those that another node has sent. */
+  /** Advances the stamps, so that this node's later events sort after the received ones. */
   @Override
   public void receiving(ReplicationBatch batch) {
     List<JournalEntry> events = batch.entries();

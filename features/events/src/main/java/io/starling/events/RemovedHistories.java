@@ -45,10 +45,10 @@ final class RemovedHistories {
 
   private static final Logger LOG = LoggerFactory.getLogger(RemovedHistories.class);
 
-  /** How long the files of a history stay that no settings name any more. */
+  /** How long the files of a history are kept once it is no longer configured. */
   private static final Duration KEPT_UNNAMED = Duration.ofDays(7);
 
-  /** Says since when no settings name a history: the time of this file. */
+  /** A marker file. Its modification time is when the history was first found unconfigured. */
   private static final String UNNAMED = "unnamed";
 
   private final Map<Name, DurableHistory> open;
@@ -206,7 +206,7 @@ final class RemovedHistories {
     }
   }
 
-  /** Returns the folders of a realm's stored histories, except those of some. */
+  /** Returns the folders of a realm's stored histories, except the given ones. */
   List<Path> storedExcept(Uri realm, Collection<Name> left) {
     Set<Path> kept = left.stream().map(folders::of).collect(Collectors.toSet());
     return folders.historiesOf(realm).stream().filter(folder -> !kept.contains(folder)).toList();
@@ -283,7 +283,7 @@ final class RemovedHistories {
     return read;
   }
 
-  /** Returns those of a realm's removed histories whose files on this node still have events. */
+  /** Returns a realm's removed histories whose files on this node still have events. */
   CompletableFuture<List<Name>> recoverable(Uri realm, List<Path> removed) {
     return CompletableFuture.supplyAsync(
         () ->
@@ -325,7 +325,7 @@ final class RemovedHistories {
     }
   }
 
-  /** Closes the histories that no settings name any more. */
+  /** Closes the histories that are no longer configured. */
   void closeUnnamed(Supplier<Collection<Name>> settings) {
     Set<Name> unnamed = new HashSet<>(open.keySet());
     unnamed.removeAll(settings.get());
@@ -357,10 +357,9 @@ final class RemovedHistories {
   }
 
   /**
-   * Deletes histories that no settings have named for a week, so that a typing mistake does no
-   * harm.
+   * Deletes histories that have been unconfigured for a week. The delay makes a typo harmless.
    *
-   * @param named all that settings name
+   * @param named all configured histories
    */
   void sweep(Collection<Name> named) {
     ends.clear();

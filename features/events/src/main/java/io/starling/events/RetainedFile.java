@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The retained events of a realm on disk: a journal in which the last {@linkplain RetainedRecord
- * record} of each topic counts. When it is several times as long as what counts, all is written
- * anew, and the old segments go.
+ * record} of each topic wins. It is compacted when it is several times the size of its live
+ * records.
  *
  * <p>Threads: safe for all. {@link #changed} and {@link #trouble} never wait for the disk.
  */
@@ -52,12 +52,12 @@ final class RetainedFile {
   private static final long SEGMENT_BYTES = 1 << 20;
   private static final Duration FOR_EVER = Duration.ofDays(1_000_000);
 
-  /** How long the journal gets, compared with what it had when all was written anew. */
+  /** The journal is compacted when it has grown by this factor. */
   private static final int GROWTH = 4;
 
   private static final long ROOM = 4 << 20;
 
-  /** More topics than these are not remembered one by one while the disk fails. */
+  /** While writes fail, more changed topics than this are replaced by one full rewrite. */
   private static final int CHANGED_MAX = 100_000;
 
   private static final long[] KNOWS_NOTHING = {};
@@ -88,13 +88,15 @@ final class RetainedFile {
   private boolean hasEnded;
   private boolean isOwnerRecorded;
 
-  /** Whether the realm has what is on disk; otherwise that was another one, and is replaced. */
+  /**
+   * Whether the realm has loaded the files. If not, they are an older realm's, and are replaced.
+   */
   private boolean isRead;
 
-  /** The length of what counted when all was written anew, or read. */
+  /** The size of the live records at the last compaction or read. */
   private long counted;
 
-  /** Makes it without opening anything. */
+  /** Opens no file yet. */
   RetainedFile(Path folder, Uri realm, int incarnation, JournalKeys keys, InstantSource clock) {
     this.folder = folder;
     this.realm = realm;
@@ -119,15 +121,15 @@ final class RetainedFile {
 
   // -------------------------------------------------------------------------------- writing
 
-  /** A topic has changed; {@code now} they are these events. */
+  /** Marks a topic as changed. {@code now} is the realm's current event table. */
   void changed(Uri topic, RetainedEvents now) {
-    if (!changed.contains(topic)) { // One that is there is looked at after it was removed.
+    if (!changed.contains(topic)) { // A writer reads a topic only after it unmarks it.
       events = now;
       changed.add(topic);
     }
   }
 
-  /** Returns why what has changed cannot be written, or null. */
+  /** Returns why writes fail, or null. */
   @Nullable String trouble() {
     return trouble;
   }
@@ -155,7 +157,7 @@ final class RetainedFile {
     return !hasEnded && write();
   }
 
-  /** Writes the topics that have changed; false when that has to be tried again. */
+  /** Writes the topics that have changed. Returns false if a retry is needed. */
   synchronized boolean write() {
     RetainedEvents present = events;
     if (hasEnded || present == null || (changed.isEmpty() && trouble == null)) {
@@ -257,7 +259,7 @@ final class RetainedFile {
     }
   }
 
-  /** Writes all that there is. What was before counts until that is complete. */
+  /** Compacts the journal. The old records stay valid until the new ones are complete. */
   private void rewrite(Journal open, RetainedEvents present) throws IOException {
     if (Files.getFileStore(folder).getUsableSpace() < 2 * present.bytes() + ROOM) {
       throw new IOException("there is not enough disk space to rewrite the retained events");
@@ -309,12 +311,12 @@ final class RetainedFile {
     return cuts.stream().map(cut -> Damage.of(subjectIn(realm), cut, Damage.Replicas.EVERYWHERE));
   }
 
-  /** Returns whether something was ever written. */
+  /** Returns whether anything was ever written. */
   boolean exists() {
     return Files.isDirectory(folder);
   }
 
-  /** Returns the records that count, and closes the files. */
+  /** Returns the live records, and closes the files. */
   synchronized Collection<RetainedRecord> read() throws IOException {
     try {
       List<RetainedRecord> records =

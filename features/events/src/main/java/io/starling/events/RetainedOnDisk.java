@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the retained events of all realms on disk. Of a topic that changes often, it writes the
- * latest state now and then.
+ * Keeps the retained events of all realms on disk. Writes are batched, and store only each topic's
+ * latest state.
  *
  * <pre>
  *   a loop changes a topic -> RetainedFile.changed -> a thread, a second later: RetainedFile.write
@@ -53,7 +53,7 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
   private final ToIntFunction<Uri> incarnations;
   private final Map<Uri, RetainedFile> files = new ConcurrentHashMap<>();
 
-  /** What was read, until all realms have got it. */
+  /** The records loaded at startup, until all realms have taken them. */
   private final Map<Uri, Collection<RetainedRecord>> found = new ConcurrentHashMap<>();
 
   private final AtomicBoolean isDue = new AtomicBoolean();
@@ -65,10 +65,10 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
           new ThreadPoolExecutor.DiscardPolicy());
 
   /**
-   * Makes a storage; it opens no file before there is something to keep.
+   * Creates a storage, and opens no file yet.
    *
    * @param keys encrypt the events
-   * @param pause how long a change waits for more
+   * @param pause how long changes are batched before a write
    * @param incarnations returns the current {@link Incarnation} of a realm
    */
   RetainedOnDisk(
@@ -84,7 +84,7 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
     this.incarnations = incarnations;
   }
 
-  /** Reads what these realms had when the node stopped. */
+  /** Loads these realms' retained events from disk. */
   void read(Collection<Uri> realms) {
     realms.stream().map(this::file).filter(RetainedFile::exists).forEach(this::read);
   }
@@ -118,7 +118,7 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
     return found.keySet();
   }
 
-  /** Forgets what was read, when all realms have it. */
+  /** Frees the loaded records, once all realms have taken them. */
   void forgetRead() {
     found.clear();
   }
@@ -212,7 +212,7 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
     }
   }
 
-  /** Writes what has changed, at once. */
+  /** Writes all changes now, and waits. */
   void write() {
     await(this::writeAll);
   }
@@ -232,7 +232,7 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
     }
   }
 
-  /** Ends when all is written, or cannot be. */
+  /** Writes the remaining changes if possible, and closes the files. */
   @Override
   public void close() {
     write();

@@ -13,18 +13,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All that is known of a topic's retained events, as it is on disk. A newer record of the topic
- * replaces it.
+ * The stored form of a topic's retained events. A newer record of the topic replaces it.
  *
  * <pre>
- * u8 version, i32 length, topic; then for each event, or mark that older ones were forgotten:
+ * u8 version, i32 length, topic; then for each event, or tombstone ("mark"):
  * i64 stamp, i64 end in milliseconds since 1970 or 0, i32 length, event or nothing
  * </pre>
  *
  * <p>A revision precedes its event or mark, as the stamp of a mark whose end is 1. Releases without
  * revisions skip that mark as expired.
  *
- * <p>Without a topic, it tells the number of the first record that still counts.
+ * <p>Without a topic, it is a compaction marker with the first valid record number.
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record RetainedRecord(byte[] bytes) {
@@ -35,10 +34,10 @@ record RetainedRecord(byte[] bytes) {
   private static final int CHANGE_HEADER = 2 * Long.BYTES + Integer.BYTES;
 
   /**
-   * Makes the record of a topic.
+   * Encodes a topic's record.
    *
-   * @param changes what is known of it
-   * @param unixMillis the present time
+   * @param changes its events and tombstones
+   * @param unixMillis the current time
    */
   static RetainedRecord of(Uri topic, List<Change> changes, EventWriter writer, long unixMillis) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -70,16 +69,16 @@ record RetainedRecord(byte[] bytes) {
     return new RetainedRecord(out.toByteArray());
   }
 
-  /** Makes a record behind which none counts that is before a number. */
+  /** Creates a compaction marker, which invalidates all records before a number. */
   static RetainedRecord from(long number) {
     return new RetainedRecord(
         ByteBuffer.allocate(HEADER + Long.BYTES).put(VERSION).putInt(0).putLong(number).array());
   }
 
   /**
-   * Returns the topic, which is empty where there is none.
+   * Returns the topic; empty for a compaction marker.
    *
-   * @throws IllegalArgumentException when this software does not know its form
+   * @throws IllegalArgumentException if the record's format is unknown
    */
   String topic() {
     if (bytes[0] != VERSION) {
@@ -93,20 +92,20 @@ record RetainedRecord(byte[] bytes) {
     return ByteBuffer.wrap(bytes).getInt(1);
   }
 
-  /** Returns whether nothing is known of the topic any more. */
+  /** Returns whether the topic has no events or tombstones left. */
   boolean isEmpty() {
     return bytes.length == HEADER + length();
   }
 
-  /** Returns the number of the first record that counts; for records without a topic. */
+  /** Returns a compaction marker's first valid record number. */
   long first() {
     return ByteBuffer.wrap(bytes).getLong(HEADER);
   }
 
   /**
-   * Returns what was known of the topic, without what is over.
+   * Returns the topic's unexpired events and tombstones.
    *
-   * @param unixMillis the present time
+   * @param unixMillis the current time
    */
   List<Change> changes(EventReader reader, long unixMillis) {
     Uri topic = Uri.of(topic());

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds events in all logs that a node has of a history, in one order.
+ * Finds events in all of a history's logs on this node, in a single order.
  *
  * <p>Threads: safe for all. All methods may wait for the disk.
  */
@@ -35,7 +35,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
     return null;
   }
 
-  /** Returns the place behind an event; null when it is not or no longer there. */
+  /** Returns the position after an event; null if the event is not stored. */
   @Nullable Place behind(long publication) throws IOException {
     for (LocalLog log : files.all()) {
       long number = log.numberOf(publication);
@@ -47,7 +47,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
     return null;
   }
 
-  /** Returns what each log has after a position. */
+  /** Returns each log's events after a position. */
   List<DiskRun> behind(PageRequest request) throws IOException {
     Place place = request.place();
     long since = files.expiredBeforeMillis();
@@ -83,7 +83,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
         && new EventLog(log).next(place) > log.latest();
   }
 
-  /** Returns what each log has before a position, newest first. */
+  /** Returns each log's events before a position, newest first. */
   List<DiskRun> runsBefore(PageRequest request, int count) throws IOException {
     List<DiskRun> runs = new ArrayList<>();
     for (LocalLog log : files.all()) {
@@ -158,7 +158,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
     return !place.marks().containsKey(run.sequence()) || run.from() - 1 != place.of(run.sequence());
   }
 
-  /** Returns some of the first events behind a position; none only at the end. */
+  /** Returns the next page of events after a position; empty only at the end. */
   List<Entry> after(long position, int wanted, @Nullable TopicPattern topics) throws IOException {
     List<List<Entry>> found = new ArrayList<>();
     for (LocalLog log : files.all()) {
@@ -167,7 +167,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
     return merged(found, Comparator.comparingLong(Entry::position), wanted);
   }
 
-  /** Returns some of the last events before a position, the latest first; none only at the end. */
+  /** Returns the page of events before a position, newest first; empty only at the end. */
   List<Entry> before(long position, int wanted, @Nullable TopicPattern topics) throws IOException {
     List<List<Entry>> found = new ArrayList<>();
     for (LocalLog log : files.all()) {
@@ -176,14 +176,14 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
     return merged(found, Comparator.comparingLong(Entry::position).reversed(), wanted);
   }
 
-  /** Each list may go on behind its end; so what is behind the end of any has to wait. */
+  /** Merges up to the earliest end of any list, because that list's log may have more events. */
   private static List<Entry> merged(List<List<Entry>> lists, Comparator<Entry> order, int wanted) {
     List<List<Entry>> some = lists.stream().filter(list -> !list.isEmpty()).toList();
     if (some.size() < 2) {
       return some.isEmpty() ? List.of() : some.getFirst();
     }
     Entry end = some.stream().map(List::getLast).min(order).orElseThrow();
-    Set<Long> publications = new HashSet<>(); // A copy may grow into what a repair has brought.
+    Set<Long> publications = new HashSet<>(); // A replica can overlap a repaired log.
     return some.stream()
         .flatMap(List::stream)
         .filter(entry -> order.compare(entry, end) <= 0 && publications.add(entry.event().id()))

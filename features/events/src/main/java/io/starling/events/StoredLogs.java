@@ -46,7 +46,7 @@ final class StoredLogs implements EventSource, Eraser.Target {
   private static final Uri PARTS = Uri.of("starling.nodes.history_parts");
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** What each log returns at a time. */
+  /** The page size for each log. */
   private static final int PAGE_BYTES = 1 << 20;
 
   private static final long[] KNOWS_NOTHING = {};

@@ -11,33 +11,33 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells a realm the names that events have on disk. A publisher whose node was lost before it
- * answered publishes again, and only the disks know that the event is there.
+ * Restores a realm's deduplication ids from stored events. A publisher retries if its node fails
+ * before the acknowledgement, and only the logs show that the event is already stored.
  *
  * <p>Threads: safe for all.
  *
- * @param clock tells the age of events
+ * @param clock measures the age of events
  */
 record StoredNames(NamedPublications realm, InstantSource clock) {
 
-  /** More than can be unanswered, or than a bridge repeats: only the latest events are in doubt. */
+  /** More than can be unacknowledged, or than a bridge repeats. Only recent events are retried. */
   private static final int EVENTS_MAX = 100_000;
 
   private static final long BYTES_MAX = 64 << 20;
 
-  /** Where none of so many has a name, nothing more is read: most histories have no names. */
+  /** Reading stops if this many events have no id, because most histories use none. */
   private static final int EVENTS_FIRST = 10_000;
 
   private static final long BYTES_FIRST = 4 << 20;
 
-  /** Reads the names at the end of a log; waits for the disk. */
+  /** Loads the ids at the end of a log; waits for the disk. */
   void read(LocalLog log) throws IOException {
     if (!names(log, log.tail(EVENTS_FIRST, BYTES_FIRST)).isEmpty()) {
       tell(names(log, log.tail(EVENTS_MAX, BYTES_MAX)));
     }
   }
 
-  /** Tells the names of events that have just been written. */
+  /** Registers the ids of events that have just been written. */
   void written(List<JournalEntry> events) {
     tell(names(events));
   }
@@ -58,7 +58,7 @@ record StoredNames(NamedPublications realm, InstantSource clock) {
     for (long next = from; next <= last; ) {
       List<JournalEntry> events = log.page(next);
       if (events.isEmpty()) {
-        break; // They were forgotten just now.
+        break; // They have just been evicted.
       }
       names.addAll(names(events));
       next += events.size();
@@ -66,7 +66,7 @@ record StoredNames(NamedPublications realm, InstantSource clock) {
     return names;
   }
 
-  /** Returns the names of those events that may be repeated still. */
+  /** Returns the ids of the events that can still be retried. */
   private List<Stored> names(List<JournalEntry> events) {
     List<Stored> names = new ArrayList<>();
     long unixMillis = clock.millis();

@@ -30,7 +30,7 @@ final class TopicKeys implements KeyIndex.Keys {
   private static final int FNV_BASIS = 0x811C_9DC5;
   private static final int FNV_PRIME = 0x0100_0193;
 
-  /** The version that has the last component. */
+  /** The index version that added the key for the last component. */
   private static final int WITH_SUFFIX = 1;
 
   private static final int EVENTS_MAX = 4_096;
@@ -133,7 +133,7 @@ final class TopicKeys implements KeyIndex.Keys {
     };
   }
 
-  /** Returns what all topics that match a pattern start with. */
+  /** Returns the common prefix of all topics that match a pattern. */
   private static String literalPrefix(TopicPattern pattern) {
     return TopicMatch.beginning(pattern.match(), pattern.uri()).text();
   }

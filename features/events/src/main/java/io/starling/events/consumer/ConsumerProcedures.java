@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The procedures {@code starling.consumer.*}: those of every document, with create and seek. */
+/** The procedures {@code starling.consumer.*}: the standard document ones, plus create and seek. */
 final class ConsumerProcedures {
 
   private static final String PAUSED = "paused";

@@ -5,11 +5,11 @@ import io.starling.settings.Schema;
 import java.time.Duration;
 
 /**
- * What bounds durable consumers.
+ * The limits of durable consumers.
  *
- * @param perRealm how many a realm may have
- * @param perUser how many a user may have made in a realm
- * @param lateAfter how old an event is that should have been done long ago
+ * @param perRealm the maximum number in a realm
+ * @param perUser the maximum number that one user can create in a realm
+ * @param lateAfter the age at which an unprocessed event raises an alarm
  */
 public record ConsumerSettings(
     @Key(
@@ -31,6 +31,5 @@ public record ConsumerSettings(
             doc = "Age at which an unprocessed event raises the alarm `consumer_behind`.")
         Duration lateAfter) {
 
-  /** The defaults. */
   public static final ConsumerSettings DEFAULT = Schema.defaults(ConsumerSettings.class);
 }

@@ -16,8 +16,8 @@ import java.util.LongSummaryStatistics;
 import java.util.Set;
 
 /**
- * Finds the erasures that one call of {@link EraseProcedure} needs. A search that fails or is cut
- * short stops nothing: the caller is told what remains. It waits for disks and other nodes.
+ * Finds the erasures that one call of {@link EraseProcedure} needs. A failed or truncated search
+ * only warns the caller of the events that remain. It waits for disks and other nodes.
  */
 record ErasurePlan(Router router, Eraser eraser, AdminCall call) {
 

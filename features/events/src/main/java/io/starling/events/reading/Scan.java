@@ -29,7 +29,6 @@ final class Scan implements AutoCloseable {
   /** How long the router may take for one page. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** What is read. */
   record Topic(Uri realm, MatchPolicy match, Uri uri) {}
 
   private final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();

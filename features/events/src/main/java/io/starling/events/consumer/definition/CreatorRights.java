@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class CreatorRights {
 
   /**
-   * What holds for one version of the permissions.
+   * The cached result for one version of the permissions.
    *
    * @param refusal why the consumer must wait; null if it may run
    * @param createdMillis when the user was created

@@ -15,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators have decided on one node about single events of a consumer. Each node has its own
- * store entry, so commands on different nodes never overwrite each other.
+ * Operators' decisions on one node about single events of a consumer. Each node has its own store
+ * entry, so commands on different nodes never overwrite each other.
  *
  * @param made the {@link Definition#made} that {@code skipped} belongs to
  * @param generation the generation of the position that {@code skipped} belongs to

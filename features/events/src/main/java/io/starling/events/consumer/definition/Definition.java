@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param position what the document's {@code start} meant when it was set; null if not resolved
  * @param pause whether it waits to be resumed
  * @param lettersStart the end of the dead-letter topic when the consumer got that topic; earlier
- *     dead letters with its name are those of a deleted consumer, or were given up
+ *     dead letters with its name belong to a deleted consumer, or were abandoned
  */
 public record Definition(
     Uri realm,
@@ -49,20 +49,19 @@ public record Definition(
   private static final long MADE_BY_FILE = 1;
 
   /**
-   * Who has made a consumer.
+   * A consumer's creator.
    *
-   * @param kind whether rights are asked
-   * @param name of the user
+   * @param kind decides whether grants are checked
+   * @param name the user's name
    */
   public record Creator(Kind kind, String name) {
 
-    /** What a creator is. */
     public enum Kind {
       /** A user of the realm. */
       USER,
-      /** An administrator of all realms, whose consumers need no rights in one. */
+      /** An administrator of all realms, whose consumers need no grants. */
       ADMINISTRATOR,
-      /** A user who was removed. Another one of the same name is somebody else. */
+      /** A deleted user. A new user of the same name inherits nothing. */
       REMOVED
     }
   }
@@ -205,7 +204,7 @@ public record Definition(
         realm, document, creator, role, protection, otherMade, other, pause, lettersStart);
   }
 
-  /** Returns the same, when its creator is removed. */
+  /** Returns a copy whose creator is marked as removed. */
   public Definition withoutCreator() {
     return withCreator(new Creator(Creator.Kind.REMOVED, creator.name()), role);
   }
@@ -236,7 +235,7 @@ public record Definition(
   }
 
   /**
-   * Reads what {@link #entry} has written.
+   * Parses the value of an {@link #entry}.
    *
    * @throws IllegalArgumentException when this version does not understand it
    */

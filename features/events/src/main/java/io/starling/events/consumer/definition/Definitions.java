@@ -149,7 +149,7 @@ public final class Definitions {
     return protectionVersion.get();
   }
 
-  /** Returns what is wrong with each stored definition that {@code create} would refuse. */
+  /** Returns the error of each stored definition that {@code create} would refuse. */
   public Map<FullName, String> mistakes() {
     return mistakes;
   }

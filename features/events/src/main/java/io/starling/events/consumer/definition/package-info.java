@@ -1,5 +1,5 @@
 /**
- * What an administrator has defined of a consumer, and who may change and call it.
+ * The definitions of consumers, and the permissions to change and call them.
  *
  * <p>Start here: {@link io.starling.events.consumer.definition.ConsumerDocument}.
  */

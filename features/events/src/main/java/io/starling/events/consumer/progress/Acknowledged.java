@@ -24,7 +24,7 @@ import java.util.TreeMap;
 public record Acknowledged(
     Place read, EventSet open, Map<EventNumber, Retry> retries, long readMillis) {
 
-  /** Drops what matters only for open events. */
+  /** Drops the retries and the time that no open event needs. */
   public Acknowledged {
     Map<EventNumber, Retry> ofOpen = new HashMap<>(retries);
     ofOpen.keySet().removeIf(event -> !open.contains(event));
@@ -49,7 +49,7 @@ public record Acknowledged(
     return read.withNumbers(numbers);
   }
 
-  /** Returns what either side has processed. Of two generations, the later one wins. */
+  /** Returns the union of both sides' processed events. Of two generations, the later one wins. */
   public Acknowledged merged(Acknowledged other) {
     if (read.generation() != other.read.generation()) {
       return read.generation() > other.read.generation() ? this : other;

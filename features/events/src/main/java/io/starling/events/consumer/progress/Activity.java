@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a consumer's owner is doing.
+ * A consumer's current activity on its owner.
  *
  * @param delayed the events whose delay has not ended
  * @param processed the events that were processed in the last {@link #PERIOD_SECONDS} seconds
- * @param atMillis when {@code processed} was measured; 0 if it is 0
+ * @param atMillis when {@code processed} was measured; 0 if nothing was processed
  */
 public record Activity(long inFlight, long delayed, long processed, long atMillis) {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@code Census} has found about a consumer's events beyond its own progress.
+ * A {@code Census}'s counts of a consumer's unread and expired events.
  *
  * @param unread the events after the consumer's position
  * @param oldestUnreadMillis when the first of them was published; 0 if there is none

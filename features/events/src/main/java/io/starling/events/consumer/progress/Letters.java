@@ -73,14 +73,16 @@ public record Letters(
     return new Letters(topic, dead, released, released.minus(progress.open()), progress.retries());
   }
 
-  /** Returns what an owner saves: only the part of {@code replayed} that is still released. */
+  /**
+   * Returns the state that an owner saves, with only the still released part of {@code replayed}.
+   */
   public Letters ofOwner() {
     Map<EventNumber, Retry> failed = new HashMap<>(retries);
     failed.keySet().removeIf(event -> !released.contains(event) || replayed.contains(event));
     return new Letters(topic, dead, new EventSet(), replayed.intersection(released), failed);
   }
 
-  /** Returns what an operator saves, who has closed some dead letters and released some of them. */
+  /** Returns the state to save after an operator has closed or released dead letters. */
   public Letters ofOperator(Acknowledged left, EventSet moreReleased) {
     return new Letters(topic, left, replaying().plus(moreReleased), new EventSet(), Map.of());
   }

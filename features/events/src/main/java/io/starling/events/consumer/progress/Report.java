@@ -13,15 +13,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node writes of a consumer that it drives, for itself after a restart and for the node that
- * drives it next.
+ * The progress that a consumer's owner saves, for its own restart and for the next owner.
  *
  * @param consumer its name
  * @param node the name of the node
- * @param made of the {@code Definition}
+ * @param made see {@code Definition.made}
  * @param epoch of the node's lease; 0 if the stored report has none
- * @param hasLeft whether the node drives it no more
- * @param acknowledged what is done
+ * @param hasLeft whether the node has stopped running it
+ * @param acknowledged the processed events
  * @param letters the progress in the dead-letter topic; null without such a topic
  * @param retryRequest the latest {@code Decisions.retryRequest} that has taken effect
  */
@@ -40,14 +39,14 @@ public record Report(
   public static final String KIND = "consumer-report";
 
   /**
-   * How a consumer goes.
+   * A consumer's status.
    *
-   * @param behindSince when the oldest event was published that is not done, in milliseconds since
-   *     1970; 0 when all are done
+   * @param behindSince when the oldest unprocessed event was published, in milliseconds since 1970;
+   *     0 if there is none
    * @param carriedExpired the stored key {@code missed}: expired events that the consumer's losses
    *     do not include. It never rises, and each report passes it on
-   * @param waits for what it waits; null when it goes on
-   * @param lastError why an event failed last; null when none did
+   * @param waits why it is blocked; null if it is not
+   * @param lastError the error of the last failed event; null if none has failed
    * @param lastErrorMillis when that was, in milliseconds since 1970; 0 if unknown
    */
   public record State(
@@ -112,7 +111,7 @@ public record Report(
   }
 
   /**
-   * Reads what {@link #entry} has written.
+   * Parses an {@link #entry}.
    *
    * @throws IllegalArgumentException when this version does not understand it
    */

@@ -1,5 +1,5 @@
 /**
- * What a consumer has processed, and the reports in which its owner saves that.
+ * A consumer's progress, and the reports in which its owner saves it.
  *
  * <p>Start here: {@link io.starling.events.consumer.progress.Acknowledged}.
  */

@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what one consumer does not see itself: the events that it has not read yet, those of them
- * that have expired, and its dead letters. It works while the consumer is paused or has no worker.
- * Each count continues where the previous one ended.
+ * Counts a consumer's unread events, the expired ones among them, and its dead letters. It works
+ * even while the consumer is paused or has no worker. Each count continues where the previous one
+ * ended.
  *
  * <p>Threads: one at a time; blocks.
  */
@@ -158,9 +158,7 @@ final class Census {
     return new LetterCount(letters.withDead(dead), lost, hasReadAll);
   }
 
-  /**
-   * Reads on after the known dead letters, which stay open. Each new one takes two bytes at most.
-   */
+  /** Scans after the known dead letters, which stay open. Each new one takes two bytes at most. */
   private static Scan.Result findLetters(Input input, Scan.Target topic, Acknowledged dead) {
     AtomicLong room = new AtomicLong((Letters.BYTES_MAX - dead.open().bytes()) / 2);
     Scan.Result scan =

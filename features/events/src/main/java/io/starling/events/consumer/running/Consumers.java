@@ -73,7 +73,9 @@ public final class Consumers implements Surroundings {
   private final AbandonedLetters abandonedLetters;
   private final Map<Uri, Traffic> traffic = new ConcurrentHashMap<>();
 
-  /** The consumers of which this node has written that they wait or lag. */
+  /**
+   * The consumers that a worker has paused, or that this node has reported as blocked or lagging.
+   */
   private final Set<DurableConsumer> busy = ConcurrentHashMap.newKeySet();
 
   private volatile int clusterSize;
@@ -105,7 +107,7 @@ public final class Consumers implements Surroundings {
         });
   }
 
-  /** Takes up a consumer's new definition, or its deletion if that is null. */
+  /** Applies a consumer's new definition, or its deletion if that is null. */
   public void define(FullName name, @Nullable Definition said) {
     definitions.put(name, said);
     know(name, consumer -> consumer.define(said));
@@ -256,7 +258,7 @@ public final class Consumers implements Surroundings {
     return kept.after() == null ? Objects.requireNonNull(kept.before()) : kept.after();
   }
 
-  /** Takes up what was written of a consumer. */
+  /** Applies a store change to a consumer, and notifies the scheduler. */
   private void know(FullName name, Consumer<DurableConsumer> news) {
     scheduler.storeChanged(
         Objects.requireNonNull(
@@ -283,7 +285,7 @@ public final class Consumers implements Surroundings {
     }
   }
 
-  /** Begins to drive consumers. */
+  /** Starts running consumers. */
   public void start(Router made, Source events, Erasures erased) {
     erasures = erased;
     source = events;
@@ -296,7 +298,7 @@ public final class Consumers implements Surroundings {
     return erasures.covers(realm, event.event().id(), event.unixMillis(), event.event()::topic);
   }
 
-  /** Returns those that may be behind: who looks every second need not look at the rest. */
+  /** Returns the consumers that may be lagging, so that frequent checks can skip the rest. */
   public Collection<DurableConsumer> busy() {
     return busy;
   }
@@ -314,7 +316,7 @@ public final class Consumers implements Surroundings {
     return definitions;
   }
 
-  /** Returns what users are granted, without the protection of consumers' procedures. */
+  /** Returns the users' grants, without the protection of consumers' procedures. */
   public Authorizer grants() {
     return rights;
   }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store has about one consumer: its definition, the reports of its owners, and the
- * decisions of operators. Every node knows this.
+ * The stored state of one consumer: its definition, the reports of its owners, and the decisions of
+ * operators. Every node has it.
  *
  * <p>Threads: safe for all.
  */
@@ -29,7 +29,7 @@ public final class DurableConsumer {
   private final LocalConsumer local;
   private volatile @Nullable Definition definition;
 
-  /** Creates what the node with the given name knows about a consumer. */
+  /** Creates a consumer's state on the named node. */
   DurableConsumer(FullName id, String node) {
     this.id = id;
     this.local = new LocalConsumer(this, node);

@@ -127,7 +127,7 @@ final class Feed {
     return Objects.requireNonNull(progress);
   }
 
-  /** Returns what to save; null before it is known where the feed starts. */
+  /** Returns the progress to save; null until the feed's start is known. */
   @Nullable Acknowledged acknowledged() {
     return progress == null ? null : progress.now();
   }
@@ -193,7 +193,7 @@ final class Feed {
     }
   }
 
-  /** Closes all reads. What they still deliver is ignored. */
+  /** Closes all reads, and ignores their late callbacks. */
   void stop() {
     stopReading();
     shortage = null;

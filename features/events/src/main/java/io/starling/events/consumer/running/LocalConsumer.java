@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalConsumer {
 
   /**
-   * What a dispatch shares with the dispatches before and after it. Thread-safe.
+   * The state that successive dispatches share. Thread-safe.
    *
    * @param overdueCalls the calls that are still running after their timeout
    * @param countedAhead see {@link Backlog#countedAhead}
@@ -85,14 +85,14 @@ public final class LocalConsumer {
   }
 
   /**
-   * Takes up a report that this node wrote before it lost its disk. Other nodes can return it at
-   * any time. From any thread.
+   * Adopts a report that this node wrote before it lost its disk. Other nodes can return it at any
+   * time. From any thread.
    */
   void inherit(Report earlier) {
     inherited.set(earlier);
   }
 
-  /** Has failed events retried now, because their procedure may be repaired. From any thread. */
+  /** Requests a retry of failed events, because their procedure may be fixed. From any thread. */
   public void calleeChanged() {
     hasCalleeChanged.set(true);
   }
@@ -117,8 +117,8 @@ public final class LocalConsumer {
   }
 
   /**
-   * Continues from what all nodes have saved, and returns whether that changes what this node would
-   * report. No dispatch may be running.
+   * Merges the progress that all nodes have saved, and returns whether this node's report changes.
+   * No dispatch may be running.
    */
   boolean restore(Definition said) {
     boolean isRestarted = made != said.made();
@@ -217,7 +217,7 @@ public final class LocalConsumer {
 
   // ---------------------------------------------------------------------------- saving
 
-  /** Returns what this node has to save; null if it knows no position. */
+  /** Returns the report to save; null if this node knows no position. */
   @Nullable Report report() {
     Dispatch present = dispatch;
     Dispatch.Checkpoint now = checkpoint();
@@ -238,7 +238,7 @@ public final class LocalConsumer {
             retryRequest);
   }
 
-  /** Returns the nodes whose reports say nothing that is not in this node's report. */
+  /** Returns the nodes whose reports this node's report supersedes. */
   List<String> outdated() {
     return others()
         .filter(report -> report.made() != made || merged.contains(report))
@@ -248,7 +248,7 @@ public final class LocalConsumer {
 
   // ---------------------------------------------------------------------------- census
 
-  /** Returns what a census starts from; null if there is nothing to count here. */
+  /** Returns the input for a census; null if there is nothing to count here. */
   Census.@Nullable Input censusInput() {
     Definition said = stored.definition();
     Dispatch present = dispatch;
@@ -262,7 +262,7 @@ public final class LocalConsumer {
     return new Census.Input(said, reader, letters, epoch + shared.deadLetters.get());
   }
 
-  /** Takes up a count, and returns the number of newly found lost events. */
+  /** Records a count, and returns the number of newly found lost events. */
   long counted(Census.Input input, Backlog found, long lost) {
     Census.Input now = censusInput();
     if (now == null || now.definition().made() != input.definition().made()) {
@@ -278,7 +278,7 @@ public final class LocalConsumer {
     return Math.max(0, lost - shared.countedAhead.getAndAccumulate(lost, Math::max));
   }
 
-  /** Takes up the dead letters that a census has found. */
+  /** Records the dead letters that a census has found. */
   void foundLetters(Letters found) {
     if (letters != null && letters.topic().equals(found.topic())) {
       letters = letters.withDead(letters.dead().merged(found.dead()));

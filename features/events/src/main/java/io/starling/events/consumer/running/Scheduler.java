@@ -50,7 +50,7 @@ public final class Scheduler implements AutoCloseable {
   /** New consumers start in batches, because each start wakes several threads. */
   private static final long START_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
 
-  /** How long the last calls may take when the node ends. */
+  /** How long shutdown waits for calls in flight. */
   private static final Duration PARTING = Duration.ofSeconds(2);
 
   private final Consumers consumers;
@@ -78,16 +78,16 @@ public final class Scheduler implements AutoCloseable {
   /** The consumers that wait for a worker or a permission, by realm. */
   private final Map<Uri, Set<DurableConsumer>> waiting = new HashMap<>();
 
-  /** What {@link Router#callables} has said of these realms. */
+  /** The last result of {@link Router#callables} for each of these realms. */
   private final Map<Uri, Long> callables = new HashMap<>();
 
   private boolean isWriting;
   private boolean isStopping;
 
-  /** How many consumers this node drives. */
+  /** How many consumers this node runs. */
   private int driven;
 
-  /** Done when the node stops and drives none any more. */
+  /** Completes when the node is stopping, and its last consumer has ended. */
   private final CompletableFuture<@Nullable Void> hasStopped = new CompletableFuture<>();
 
   /** {@code all} is the live map of consumers. The scheduler removes those that are gone. */
@@ -356,7 +356,7 @@ public final class Scheduler implements AutoCloseable {
 
   // ---------------------------------------------------------------------------- ending
 
-  /** Leaves the consumers to other nodes, as soon as the calls that are open have ended. */
+  /** Hands the consumers over to other nodes, as soon as their open calls have ended. */
   public void stop() {
     later(
         () -> {
@@ -391,7 +391,7 @@ public final class Scheduler implements AutoCloseable {
   }
 
   private void writeLast() {
-    isWriting = false; // What is being written comes first.
+    isWriting = false; // This write queues after any running one.
     write();
   }
 }

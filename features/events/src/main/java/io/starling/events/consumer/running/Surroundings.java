@@ -18,16 +18,16 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What consumers work with.
+ * The services that running consumers need from their node.
  *
  * <p>Threads: safe for all.
  */
 public interface Surroundings {
 
-  /** Where events come from. */
+  /** Reads histories. */
   interface Source {
 
-    /** Reads the events of a topic until what it returns is closed. */
+    /** Reads the events of a topic until the result is closed. */
     Following follow(Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader);
 
     /** See {@link io.starling.router.InternalClient#findPosition}. */
@@ -49,7 +49,7 @@ public interface Surroundings {
   /** Returns false after a seek or a deletion, even if a new consumer has taken the name. */
   boolean hasPositionOf(Definition definition);
 
-  /** Returns whether the history of a consumer refuses publications until it has read on. */
+  /** Returns whether a full history refuses publications instead of evicting its unread events. */
   boolean keepsUnread(Definition definition);
 
   /** Returns whether a durable history stores the events of a topic. */
@@ -74,6 +74,6 @@ public interface Surroundings {
   /** Pauses a consumer at its worker's request, in the background. */
   void pauseForWorker(Definition definition);
 
-  /** Runs something that must not wait, after some nanoseconds. */
+  /** Runs a task that must not block, after some nanoseconds. */
   void later(Runnable task, long nanos);
 }

@@ -3,7 +3,7 @@ package io.starling.events.consumer.window;
 import io.starling.events.consumer.progress.EventNumber;
 
 /**
- * What a consumer must know about an event to schedule it, without the event itself.
+ * The data needed to schedule an event that is not loaded.
  *
  * @param number the event's number in the history of its origin
  * @param key events with the same key are processed in order; {@link #UNORDERED} for no order
