@@ -9,18 +9,18 @@ import java.util.function.Consumer;
 /** The members of the cluster, as this node sees them. */
 public interface ClusterNodes {
 
-  /** Returns the name of the node. */
+  /** Returns this node's name. */
   String nodeName();
 
   /** Returns the node's availability zone, or an empty string if it has none. */
   String zone();
 
-  /** Returns the mark for resources outside the cluster. It changes when an empty node joins. */
+  /** Returns the identity that marks external resources. It changes when an empty node joins. */
   ClusterIdentity identity();
 
   /**
-   * Returns the names of the nodes that are up and share the work of features, this one's too: all
-   * that reach it agree on them.
+   * Returns the live nodes that share the features' work, including this one. All nodes that can
+   * reach it agree on them.
    */
   Set<String> nodes();
 
@@ -31,9 +31,9 @@ public interface ClusterNodes {
   Set<String> memberNames();
 
   /**
-   * Returns the members that the cluster is incomplete without: all {@link #memberNames}, except
-   * those that are down and have handed their data over, or that the cluster has stopped waiting
-   * for. It does not block.
+   * Returns the members that the cluster waits for: all {@link #memberNames}, except those that are
+   * down and have handed their data over, or that the cluster has stopped waiting for. It does not
+   * block.
    */
   Set<String> awaitedMembers();
 

@@ -5,18 +5,18 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Something that can be wrong with a node. It is declared once, and the node does the rest: it
- * lists what is wrong, tells of it by events and measures it.
+ * An alarm condition. A feature declares it once, and the node lists its alarms, publishes events
+ * for them and exports a metric.
  *
  * <pre>{@code
  * new Condition("tool_server_away", Severity.WARNING, this::serversAway)
  * }</pre>
  *
- * @param name by which people and programs know it; it has an alert rule and a row in the manual
- * @param severity how soon somebody should see to it
- * @param wrong returns what is wrong now: a sentence that says what to do, by what it is about,
- *     such as a node or a file; asked every second, always by the same thread
- * @param causes what can explain it, in order of preference
+ * @param name the alarm's name; it has an alert rule and a row in the manual
+ * @param severity how urgently an operator must act
+ * @param wrong returns the current problems by subject, such as a node or a file, each as a
+ *     sentence that says what to do; polled every second, always on the same thread
+ * @param causes the alarms that can explain it, in order of preference
  */
 public record Condition(
     String name, Severity severity, Supplier<Map<String, String>> wrong, List<AlarmCause> causes) {
@@ -33,11 +33,11 @@ public record Condition(
     return new Condition(name, severity, wrong, List.of(possible));
   }
 
-  /** How soon somebody should see to something. */
+  /** How urgently an operator must act. */
   public enum Severity {
-    /** By day. */
+    /** During working hours. */
     WARNING,
-    /** At once: clients or data suffer. */
+    /** Immediately: clients or data are affected. */
     CRITICAL
   }
 }

@@ -25,7 +25,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a node offers around the router, such as a bridge to another system. A node has a
+ * A service that a node offers around the router, such as a bridge to another system. A node has a
  * list of features. It asks each for what it adds, starts them in order and closes them in reverse.
  * All methods have defaults, so a feature has only those that it needs:
  *
@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Threads: the node makes, starts and closes a feature in one thread. The other methods are safe
- * for all.
+ * <p>Threads: the node creates, starts and closes a feature in one thread. The other methods are
+ * safe for all.
  */
 public interface Feature extends AutoCloseable {
 
@@ -62,7 +62,7 @@ public interface Feature extends AutoCloseable {
     }
   }
 
-  /** Returns what takes publications to another system. */
+  /** Returns the outlet that forwards publications to another system. */
   default Outlet outlet() {
     return Outlet.NONE;
   }
@@ -104,7 +104,7 @@ public interface Feature extends AutoCloseable {
     return Explainer.NONE;
   }
 
-  /** Returns what reads a realm's durable histories from a saved position. */
+  /** Returns the readers that follow a realm's durable histories from a saved position. */
   default List<HistoryReader> historyReaders(Uri realm) {
     return List.of();
   }
@@ -117,7 +117,7 @@ public interface Feature extends AutoCloseable {
   /** See {@link OtherFeatures#historyReadersChanged}. It must not wait for the disk. */
   default void historyReadersChanged(Uri realm) {}
 
-  /** Adds what is served over HTTP to the routes of a listener for clients. */
+  /** Adds HTTP routes to a client listener. */
   default void addTo(HttpRoutes routes) {}
 
   /** Adds routes to the admin listeners. */
@@ -134,7 +134,7 @@ public interface Feature extends AutoCloseable {
     return null;
   }
 
-  /** Starts, when the realms are there and before clients can connect. */
+  /** Starts the feature, after the realms are loaded and before clients can connect. */
   default void start(Router router) {}
 
   /** Returns the current values of the {@linkplain FeatureProvider#metrics declared metrics}. */
@@ -142,12 +142,12 @@ public interface Feature extends AutoCloseable {
     return List.of();
   }
 
-  /** Returns the state of each thing that the feature runs on this node, for {@code status}. */
+  /** Returns the state of each of the feature's jobs on this node, for {@code status}. */
   default List<Status> statuses() {
     return List.of();
   }
 
-  /** Returns what can be wrong with it; asked once. */
+  /** Returns the feature's alarm conditions; called once. */
   default List<Condition> conditions() {
     return List.of();
   }
@@ -157,15 +157,15 @@ public interface Feature extends AutoCloseable {
     return Map.of();
   }
 
-  /** Forgets the logins of a user whose credentials have changed, or are of no use any more. */
+  /** Drops the cached logins of a user whose credentials have changed or become invalid. */
   default void credentialsChanged(String authid) {}
 
-  /** Forgets what belongs to a realm that is gone. */
+  /** Drops the state of a deleted realm. */
   default void realmRemoved(Uri realm) {}
 
   /**
-   * Takes up no more work, since the node stops; what has begun goes on. All features stop at the
-   * same time, each on its own thread.
+   * Stops accepting work, because the node is stopping; running work continues. All features stop
+   * concurrently, each on its own thread.
    */
   default void stop() {}
 
@@ -176,10 +176,10 @@ public interface Feature extends AutoCloseable {
    */
   default void finish(Duration patience) {}
 
-  /** Closes what keeps events, when there are no clients any more whose last will is one. */
+  /** Closes event storage, once no client is left that could publish a last will. */
   default void closeStorage() {}
 
-  /** Ends; also called when the node could not start. */
+  /** Closes the feature; also called after a failed start. */
   @Override
   default void close() {}
 }

@@ -15,7 +15,7 @@ public interface Messaging {
   /** Connects a client to the router, once the node has started. */
   LocalClient connect(Origin origin, LocalClient.Receiver receiver);
 
-  /** Returns the origin of clients that need no proof of who they are. */
+  /** Returns the origin of internal clients, which need no credentials. */
   Origin origin();
 
   /** Returns an event loop for connections to other servers, once the node has started. */
@@ -24,7 +24,7 @@ public interface Messaging {
   /** Returns the allow-list, proxy and trust store for outbound connections. */
   OutboundPolicy outbound();
 
-  /** Returns the memory for what is in requests and answers. */
+  /** Returns the memory for request and response values. */
   ValueMemory values();
 
   /** Returns the node's budget for events, pages and parsed payloads that a feature holds. */
@@ -32,7 +32,7 @@ public interface Messaging {
     return values().budget();
   }
 
-  /** Returns the longest message, in bytes. */
+  /** Returns the maximum message size, in bytes. */
   int messageSize();
 
   /** Returns the tracer that records spans. It records nothing if trace export is off. */

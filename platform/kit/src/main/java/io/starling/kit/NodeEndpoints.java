@@ -21,6 +21,6 @@ public interface NodeEndpoints {
   /** Returns the files and folders that hold the node's secrets, and must never be served. */
   List<Path> privateFiles();
 
-  /** Returns what is known of a procedure; empty for nothing. May wait. */
+  /** Returns a procedure's description; empty if it has none. May block. */
   Map<?, ?> description(Uri realm, Uri procedure);
 }

@@ -17,7 +17,6 @@ public final class Periodic implements AutoCloseable {
 
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** Creates one that runs nothing yet. */
   public Periodic() {}
 
   /** Repeats a task on an executor, until the result is cancelled or the executor shuts down. */

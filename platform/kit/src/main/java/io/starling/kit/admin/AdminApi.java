@@ -39,9 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The administration of a node by HTTP: Bondy's paths, and more. Clients say who they are by {@code
- * Basic} or {@code Bearer}; a session in the router acts for them, which sources, lock-out, rights,
- * limits and the audit log hold for as for any other.
+ * The HTTP administration API, a superset of Bondy's. Clients authenticate with {@code Basic} or
+ * {@code Bearer}. An ordinary session acts for them, so sources, lockout, permissions, limits and
+ * the audit log all apply.
  *
  * <pre>{@code
  * AdminApi api =
@@ -67,20 +67,20 @@ public final class AdminApi {
 
   private static final String VERSION = "v1.0";
 
-  /** The most headers with a warning: clients take only so many bytes of them. */
+  /** The maximum number of warning headers, because clients limit the header size. */
   private static final int WARNINGS_MAX = 10;
 
   private static final List<HttpMethod> METHODS =
       List.of(HttpMethod.GET, HttpMethod.POST, HttpMethod.PUT, HttpMethod.DELETE);
 
   /**
-   * How it behaves.
+   * The API's settings.
    *
-   * @param masterRealm whose users credentials are of, unless a request says otherwise
-   * @param sessionIdle how long a session stays open without a request
-   * @param sessionLife how long it stays open in all; then credentials are judged again
-   * @param callTimeout how long a call may take
-   * @param sessionsMax how many sessions there are at once
+   * @param masterRealm the default realm of credentials
+   * @param sessionIdle the idle timeout of a session
+   * @param sessionLife the maximum session age, after which credentials are checked again
+   * @param callTimeout the time limit of a call
+   * @param sessionsMax the maximum number of sessions
    * @param requestsMax the maximum number of concurrent authenticated requests of the master realm,
    *     and of all other realms together
    */
@@ -92,7 +92,7 @@ public final class AdminApi {
       int sessionsMax,
       int requestsMax) {
 
-    /** Returns what suits administrators and their scripts. */
+    /** Returns the defaults. */
     public static Settings of(Uri masterRealm) {
       return new Settings(
           masterRealm,
@@ -115,15 +115,15 @@ public final class AdminApi {
   private final ConsoleLogins logins;
   private final RequestSlots requests;
 
-  /** For requests that last as long as their clients like. */
+  /** Slots for event streams, which have no time limit. */
   private final RequestSlots followers;
 
   /**
-   * Makes it; {@link #addTo} follows.
+   * Creates the API; call {@link #addTo} next.
    *
-   * @param procedures those whose paths are served
-   * @param values the memory for what is in requests
-   * @param isOpen whether requests are served: not when the node stops
+   * @param procedures the procedures to serve
+   * @param values the memory for request values
+   * @param isOpen false while the node starts or stops
    */
   public AdminApi(
       AdminProcedures procedures,
@@ -160,7 +160,7 @@ public final class AdminApi {
     door.sessions().follow(directory);
   }
 
-  /** Adds the paths of administration to those of a listener. */
+  /** Adds the administration routes to a listener. */
   public HttpRoutes addTo(HttpRoutes listener) {
     Set<String> roots = new TreeSet<>(Set.of(VERSION));
     routes.forEach(route -> roots.add(route.path().template().split("/", -1)[1]));
@@ -190,7 +190,7 @@ public final class AdminApi {
             });
   }
 
-  /** Lets clients of this name log in anew, since something of their user has changed. */
+  /** Makes a user's clients log in again, because the user has changed. */
   public void forget(String authid) {
     door.sessions().forget(authid);
   }
@@ -218,9 +218,9 @@ public final class AdminApi {
   }
 
   /**
-   * Those who wait for their login take memory that is bounded, and no place from others. Pages of
-   * strangers are refused before, whatever they ask for: a browser adds the login that it
-   * remembers.
+   * Starts a request on a virtual thread. Until its login, it uses bounded memory and no request
+   * slot. Requests from untrusted pages are always refused first, because a browser adds saved
+   * credentials to them.
    */
   private void admit(HttpExchange exchange, Consumer<Request> work) {
     if (!door.admits(exchange)) {
@@ -444,7 +444,7 @@ public final class AdminApi {
             warnings.stream().limit(WARNINGS_MAX).map(AdminApi::asHeader).toList());
   }
 
-  /** Returns a text as a header can have it, with escapes for other characters. */
+  /** Escapes the characters that a header value cannot contain. */
   private static String asHeader(Object text) {
     StringBuilder header = new StringBuilder();
     text.toString()

@@ -14,14 +14,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a client that follows what a procedure tells: an event for each progressive result.
- * It begins with the first one, so that a refusal is an answer like others.
+ * Streams a call's progressive results as server-sent events. The stream starts with the first
+ * result, so that a refusal is an ordinary HTTP response.
  *
  * <p>Threads: safe for all.
  */
 final class ProgressEvents {
 
-  /** How many octets wait at most for a client that does not read. */
+  /** The most bytes that are buffered for a slow client. */
   private static final long WAITING_MAX = 4 << 20;
 
   private final HttpExchange exchange;
@@ -31,7 +31,7 @@ final class ProgressEvents {
     this.exchange = exchange;
   }
 
-  /** Tells a progressive result; one without a value tells that the call goes on. */
+  /** Sends a progressive result. An empty one is a keep-alive. */
   synchronized void add(CallOutcome.Result progress) {
     SentEvents present = events;
     if (present == null) {
@@ -54,15 +54,15 @@ final class ProgressEvents {
     return new String(json, StandardCharsets.UTF_8).replace('\n', ' ').replace('\r', ' ');
   }
 
-  /** Runs something when the client goes. */
+  /** Runs an action when the client disconnects. */
   void onAbandoned(Runnable action) {
     exchange.onAbandoned(action);
   }
 
   /**
-   * Ends the answer; false when it has not begun.
+   * Ends the stream; returns false if it has not started.
    *
-   * @param last what came of the call: an error, or the result behind the progressive ones
+   * @param last the call's final result or error
    */
   synchronized boolean end(Answer last) {
     SentEvents present = events;

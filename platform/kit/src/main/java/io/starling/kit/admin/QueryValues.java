@@ -34,7 +34,7 @@ final class QueryValues {
     };
   }
 
-  /** Returns the query that has these keywords. */
+  /** Encodes keyword arguments as a query string. */
   static String write(Map<String, @Nullable Object> keywords) {
     return keywords.entrySet().stream()
         .map(keyword -> keyword.getKey() + "=" + escaped(keyword.getValue()))

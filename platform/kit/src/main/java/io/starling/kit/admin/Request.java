@@ -24,17 +24,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param method the method; GET for HEAD
  * @param rawPath the path as it was sent, without a trailing slash
- * @param segments the parts of the path, each decoded
+ * @param segments the decoded path segments
  * @param query the values of each query parameter
  * @param emptyParameters those written as {@code name=}, which {@code query} does not distinguish
  *     from a bare {@code name}
  * @param authorization the header, or null
- * @param realm what the header {@value #REALM_HEADER} says, or null
+ * @param realm the header {@value #REALM_HEADER}, or null
  * @param browser the page key and cookies of the console, or null for other clients
  * @param mediaType the type of the body without parameters, in lower case; empty for none
  * @param body may be empty
- * @param origin where it comes from
- * @param takesEvents whether the client wants to be told of progress by server-sent events
+ * @param takesEvents whether the client accepts progress as server-sent events
  */
 record Request(
     HttpMethod method,
@@ -50,10 +49,10 @@ record Request(
     Origin origin,
     boolean takesEvents) {
 
-  /** Names the realm whose user the credentials are of. */
+  /** Names the realm of the credentials. */
   static final String REALM_HEADER = "Starling-Realm";
 
-  /** While the exchange is being handled. */
+  /** Call it while the exchange is being handled. */
   static Request of(HttpExchange exchange) {
 
     try {
@@ -89,7 +88,7 @@ record Request(
     return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 
-  /** A slash that is escaped belongs to a name. */
+  /** Splits before decoding, so an escaped slash stays in its segment. */
   private static List<String> segments(String rawPath) {
     List<String> segments = new ArrayList<>();
     for (String segment : rawPath.substring(1).split("/", -1)) {
@@ -111,7 +110,7 @@ record Request(
     return octets;
   }
 
-  /** Returns the object that the body is. */
+  /** Parses the body as a JSON object. */
   Map<String, @Nullable Object> document(ValueMemory.Share memory) {
     try {
       if (Json.read(jsonBody(), memory) instanceof Map<?, ?> map) {

@@ -78,7 +78,7 @@ final class RequestInput {
     return agreed(argument, QueryValues.read(argument, segment), takeAll(argument));
   }
 
-  /** Takes a member if it has a value with which it asks for nothing. */
+  /** Takes a member if it has the given no-op value. */
   void takeIfEqual(String name, Object value) {
     members.remove(name, value);
   }

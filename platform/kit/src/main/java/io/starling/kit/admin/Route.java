@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path that requests of a method call a procedure by.
+ * Maps an HTTP method and path to a procedure.
  *
- * @param procedure the procedure; null when the body names it
+ * @param procedure null if the body names it
  */
 record Route(HttpPath path, @Nullable AdminProcedure procedure) {
 
@@ -31,7 +31,7 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
       Map<String, ? extends @Nullable Object> kwargs,
       List<String> warnings) {}
 
-  /** Returns what the segments of a path stand for, in order; null when it is another path. */
+  /** Returns the path variables, in order; null if the path does not match. */
   @Nullable Map<String, String> match(List<String> segments) {
     String[] parts = path.template().substring(1).split("/", -1);
     if (parts.length != segments.size()) {
@@ -53,8 +53,8 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
   }
 
   /**
-   * Returns what a request calls. It has all arguments that there may be, and null for those that
-   * are missing, so that the name of the realm in front is always told from them.
+   * Builds the call for a request. Missing arguments are passed as null, so that a leading realm
+   * name can always be recognized.
    *
    * @param refusesUnread whether a procedure refuses a request with input that it does not read
    */

@@ -1,11 +1,11 @@
 /**
- * Administration by HTTP: each request is a call of a procedure, by a session that the request's
- * credentials have opened in the router. So there is no second way to a right.
+ * The HTTP administration API. Each request calls a procedure in a session that was opened with the
+ * request's credentials, so there is only one authorization path.
  *
- * <p>Start here: {@link io.starling.kit.admin.AdminApi}, the front door. The paths are declared
- * with the procedures, {@link io.starling.administration.AdminProcedure}.
+ * <p>Start here: {@link io.starling.kit.admin.AdminApi}. The paths are declared with the
+ * procedures, in {@link io.starling.administration.AdminProcedure}.
  *
- * <p>Threads: each request is served on a virtual thread, which waits; a session lives on an event
+ * <p>Threads: each request is served on a virtual thread, which blocks; a session lives on an event
  * loop.
  */
 @NullMarked

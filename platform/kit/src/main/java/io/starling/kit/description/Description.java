@@ -15,18 +15,17 @@ import org.jspecify.annotations.Nullable;
  * The description of a procedure or topic, from a callee, a {@code tool} document or a contract.
  * Unknown keys are ignored.
  *
- * @param name that agents call it by; null for one that is made of its URI
- * @param title for people; empty when there is none
- * @param text what it is good for; empty when there is none
- * @param arguments a JSON Schema of an object; null when nothing is said of them
- * @param positional the arguments that the procedure takes by their places
- * @param result a JSON Schema; null when nothing is said of it
- * @param hints of MCP for tools
- * @param uri of a resource, with names in braces where it stands for many; null for one that is
- *     made of its own
- * @param mediaType of a resource, or of a binary result; null when nothing is said of it
- * @param speaksMcp whether the procedure gives and takes what MCP has
- * @param server whose tool it is in turn; null for a procedure of somebody here
+ * @param name the name for agents; null to derive it from the URI
+ * @param title a human-readable name; empty if unset
+ * @param text what it does; empty if unset
+ * @param arguments a JSON Schema of an object; null if unset
+ * @param positional the names of the positional arguments
+ * @param result a JSON Schema; null if unset
+ * @param hints MCP's tool hints
+ * @param uri a resource's URI or URI template; null to derive it from the WAMP URI
+ * @param mediaType of a resource, or of a binary result; null if unset
+ * @param speaksMcp whether the procedure uses raw MCP values
+ * @param server the MCP server that provides the tool; null for a local procedure
  */
 public record Description(
     Kind kind,
@@ -52,7 +51,7 @@ public record Description(
           "idempotent", "idempotentHint",
           "open_world", "openWorldHint");
 
-  /** Reads one, and adds what is wrong with it to the faults. */
+  /** Parses a description, and adds its errors to {@code faults}. */
   @SuppressWarnings("unchecked") // Only values read from a message get here: keys are strings.
   public static Description of(Map<String, ?> document, List<String> faults) {
     Binder binder =

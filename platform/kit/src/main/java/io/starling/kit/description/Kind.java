@@ -2,15 +2,15 @@ package io.starling.kit.description;
 
 import java.util.Locale;
 
-/** What a procedure or topic is to an agent. */
+/** How agents see a procedure or topic. */
 public enum Kind {
-  /** Something that a model may have done. */
+  /** An action that a model can invoke. */
   TOOL,
-  /** Something that a user may begin a conversation with. */
+  /** A template with which a user can start a conversation. */
   PROMPT,
-  /** Something that can be read. */
+  /** Readable data. */
   RESOURCE,
-  /** Nothing: only people and programs are told. */
+  /** Hidden from agents; only people and programs see it. */
   NONE;
 
   /** Returns the value of the key {@code kind}. */
