@@ -1,6 +1,6 @@
 /**
- * Joins topics of Kafka to those of realms. A node loads the module, with Kafka's client library,
- * only when a connection to Kafka is configured.
+ * Connects Kafka topics to WAMP realms. A node loads this module, with Kafka's client library, only
+ * if a Kafka connection is configured.
  *
  * <p>Start here: {@link io.starling.kafka.KafkaBridge}.
  */

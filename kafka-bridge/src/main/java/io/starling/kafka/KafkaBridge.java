@@ -57,13 +57,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins topics of Kafka to those of realms, as rules say.
+ * Runs the rules that connect Kafka topics to WAMP topics and procedures.
  *
  * <p>Threads: safe for all.
  */
 final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
 
-  /** The part of a stop that is for a running change of rules, and again for the writers. */
+  /** The shutdown time reserved for a running rule change, and again for the writers. */
   private static final Duration STEP_WAIT = Duration.ofSeconds(1);
 
   private final Surroundings surroundings;
@@ -74,7 +74,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   /** The rules that this node leaves to others, because its disk is full. */
   private final Set<IncomingRule> yielded = ConcurrentHashMap.newKeySet();
 
-  /** Starts and ends readers, which takes a while, one change after the other. */
+  /** Starts and stops readers, which is slow, one change at a time. */
   private final ExecutorService changes =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("kafka-rules").factory());
 
@@ -131,7 +131,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     bindings.onChange(this::followRules);
   }
 
-  /** The producers together take as much memory as a quarter of the budget. */
+  /** All producers together get a quarter of the memory budget. */
   private static long producerMemory(Surroundings surroundings) {
     return surroundings.budget().size() / 4 / surroundings.clients().size();
   }
@@ -161,7 +161,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     return document.content().forRealms(realm -> bindings.serves(document.id(), realm));
   }
 
-  /** Returns why documents do not serve one of their realms, by their id. */
+  /** Returns an error for each document that names a deleted realm, by document id. */
   private Map<String, String> deletedRealms() {
     Map<String, String> refusals = new TreeMap<>();
     for (Document<RuleDocument> document : rules.all()) {
@@ -202,7 +202,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     }
   }
 
-  /** Another node may have connections that this one lacks; their rules are for that node. */
+  /** Omits the outgoing rules whose connection exists only on other nodes. */
   private RuleDocument withConnections(RuleDocument document) {
     return new RuleDocument(
         document.id(),
@@ -280,7 +280,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     return String.join(" ", rule.document(), rule.client(), rule.group(), rule.topics().toString());
   }
 
-  /** Closes all at once: each takes seconds to leave its group when Kafka is away. */
+  /** Closes concurrently: each reader takes seconds to leave its group if Kafka is down. */
   private void closeReaders(Predicate<IncomingRule> which) {
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
       readers.forEach(

@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the bridge; the node finds it when it is configured. */
+/** Creates the bridge. A node loads this provider when Kafka is configured. */
 public final class KafkaBridgeProvider implements BrokerBridge.Provider {
 
   /** A topic name that a node's configuration defines. */
   private static final Pattern TOPIC_NAME = Pattern.compile("\\bkafka\\.topics\\.([\\w-]+)");
 
-  /** Made by {@link java.util.ServiceLoader}. */
+  /** Called by {@link java.util.ServiceLoader}. */
   public KafkaBridgeProvider() {}
 
   @Override

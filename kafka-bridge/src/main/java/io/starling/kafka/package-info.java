@@ -1,8 +1,8 @@
 /**
- * The bridge to Kafka, both ways.
+ * The two-way Kafka bridge.
  *
- * <p>Start here: {@link io.starling.kafka.KafkaBridge} joins the parts. {@code rule} reads what
- * people write, {@code out} takes events to Kafka, and {@code in} brings records from there.
+ * <p>Start here: {@link io.starling.kafka.KafkaBridge} connects the parts. {@code rule} parses rule
+ * documents, {@code out} writes events to Kafka, and {@code in} publishes Kafka's records.
  */
 @NullMarked
 package io.starling.kafka;

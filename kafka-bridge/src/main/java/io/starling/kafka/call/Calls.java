@@ -20,11 +20,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedures that rules have answered over Kafka. Each node answers the calls of its own
- * clients.
+ * The procedures that call rules forward to Kafka. Each node forwards its own clients' calls.
  *
- * <p>Threads: safe for all; {@link #follow} and {@link #close} may wait, and one of them runs at a
- * time.
+ * <p>Threads: safe for all; {@link #follow} and {@link #close} may block, and must not run
+ * concurrently.
  */
 public final class Calls implements Services, AutoCloseable {
 
@@ -36,11 +35,11 @@ public final class Calls implements Services, AutoCloseable {
   private volatile Map<Uri, PatternTable<Exchange>> byRealm = Map.of();
 
   /**
-   * Follows no rules yet.
+   * Starts without rules.
    *
-   * @param node the name of this node, which rules can name
-   * @param connections by their names
-   * @param traffic counts, by the ids of documents
+   * @param node this node's name, which rules can refer to
+   * @param connections the connections by name
+   * @param traffic the counters by document id
    * @param serves whether a document still serves a realm
    */
   public Calls(
@@ -55,8 +54,8 @@ public final class Calls implements Services, AutoCloseable {
   }
 
   /**
-   * Follows these rules from now on. Of two for the same procedures the first one counts; one whose
-   * connection is not here is for other nodes.
+   * Replaces the rules. If two have the same pattern, the first wins. A rule whose connection this
+   * node lacks is skipped.
    */
   public void follow(Collection<CallRule> rules) {
     Map<Uri, PatternTable<Exchange>> found = new HashMap<>();
@@ -88,7 +87,7 @@ public final class Calls implements Services, AutoCloseable {
     return found != null && serves.test(found.document(), realm) ? found : null;
   }
 
-  /** Returns the number of calls of a document's rules that wait for their replies. */
+  /** Returns how many of a document's calls are waiting for a reply. */
   public long open(String document) {
     return exchangesOf(document).mapToLong(Exchange::open).sum();
   }

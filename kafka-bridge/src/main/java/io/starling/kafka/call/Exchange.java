@@ -39,21 +39,21 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the calls of one rule to Kafka, and their replies back.
+ * Sends one rule's calls to Kafka, and matches the replies by correlation id.
  *
  * <pre>
  *   call -> open, by its id -> request ... reply -> its id -> the open call
  * </pre>
  *
- * <p>A call ends with its first reply or with its time. What comes for it later is only counted.
+ * <p>A call ends with its first reply or its timeout. Later replies are only counted.
  *
- * <p>Threads: calls come from any; a thread of its own makes requests, and another reads replies.
+ * <p>Threads: any thread may call; one internal thread sends requests, and another reads replies.
  */
 final class Exchange implements Services.Service, AutoCloseable {
 
   private static final Uri FAILED = Uri.of("starling.error.kafka_failed");
 
-  /** A call that waits; the answer is what gives it. */
+  /** A call that waits for its reply. The future yields the action that responds to it. */
   private record Open(ServiceCall call, CompletableFuture<Runnable> answer) {}
 
   private final CallRule rule;
@@ -63,7 +63,7 @@ final class Exchange implements Services.Service, AutoCloseable {
   private final RecordReader contents;
   private final PayloadReader payloads = new PayloadReader(Serializers.NESTING_LIMIT);
 
-  /** What the ids of this start of the node begin with: all nodes see all replies. */
+  /** The correlation id prefix of this instance, needed because every node sees all replies. */
   private final String own = UUID.randomUUID() + "-";
 
   private final AtomicLong called = new AtomicLong();
@@ -105,7 +105,7 @@ final class Exchange implements Services.Service, AutoCloseable {
     return open.size();
   }
 
-  // ---------------------------------------------------------------------------- asking
+  // --------------------------------------------------------------------------- requests
 
   @Override
   public void handle(ServiceCall call) {
@@ -143,7 +143,7 @@ final class Exchange implements Services.Service, AutoCloseable {
       replies.awaitStart();
       Open waiting = open.get(id);
       if (waiting == null) {
-        return; // Nobody waits any more.
+        return; // The call has already ended.
       }
       ServiceCall call = waiting.call;
       ProducerRecord<byte[], byte[]> request =
@@ -205,7 +205,7 @@ final class Exchange implements Services.Service, AutoCloseable {
     }
   }
 
-  // ---------------------------------------------------------------------------- the answer
+  // ---------------------------------------------------------------------------- replies
 
   private void replied(ConsumerRecord<byte[], byte[]> reply) {
     try (Reservation memory =
@@ -220,7 +220,7 @@ final class Exchange implements Services.Service, AutoCloseable {
     }
   }
 
-  @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
+  @SuppressWarnings("NullAway") // Decoded values may be null, which their type cannot say.
   private void answer(
       String id, ConsumerRecord<byte[], byte[]> reply, Map<String, ?> context, Reservation memory) {
     Open waiting = open.get(id);
@@ -248,7 +248,7 @@ final class Exchange implements Services.Service, AutoCloseable {
     }
   }
 
-  /** Replies without what names an error are results. */
+  /** Returns a reply's error URI, or null if the reply is a result. */
   private @Nullable Uri error(Map<String, ?> context) {
     try {
       Object named = rule.reply().error() == null ? null : rule.reply().error().valueIn(context);

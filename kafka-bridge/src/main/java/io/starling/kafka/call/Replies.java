@@ -16,10 +16,10 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads all records that come to a topic from now on, outside of any consumer group: each node
- * needs all replies, since nobody can say which partition has those to its own calls.
+ * Reads all new records of a reply topic, without a consumer group. Every node needs all
+ * partitions, because the replies to its calls can be in any of them.
  *
- * <p>Threads: has one of its own; {@link #awaitStart} and {@link #close} are safe for all.
+ * <p>Threads: has its own thread; {@link #awaitStart} and {@link #close} are safe for all.
  */
 final class Replies implements AutoCloseable, ConsumerThread.Work {
 
@@ -31,16 +31,16 @@ final class Replies implements AutoCloseable, ConsumerThread.Work {
   private final Consumer<ConsumerRecord<byte[], byte[]>> then;
   private final CountDownLatch started = new CountDownLatch(1);
 
-  /** Where reading goes on when it had to begin anew. */
+  /** The offsets at which a replacement consumer resumes. */
   private final Map<TopicPartition, Long> positions = new HashMap<>();
 
   private final ConsumerThread thread;
   private long looked;
 
   /**
-   * Begins to read.
+   * Starts reading.
    *
-   * @param then takes each record, on the thread of this object
+   * @param then receives each record, on this object's thread
    */
   Replies(
       String name,
@@ -91,9 +91,10 @@ final class Replies implements AutoCloseable, ConsumerThread.Work {
   }
 
   /**
-   * Takes all partitions: at their ends at first, and from their beginnings when they came later.
+   * Assigns all partitions. The initial ones are read from their end, and partitions added later
+   * from their beginning.
    *
-   * @return false while there is no such topic
+   * @return false while the topic does not exist
    */
   private boolean assign(KafkaConsumer<byte[], byte[]> from) {
     List<PartitionInfo> found = from.partitionsFor(topic);

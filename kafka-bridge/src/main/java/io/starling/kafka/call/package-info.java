@@ -1,5 +1,5 @@
 /**
- * Calls that are answered over Kafka: a record asks, and another one replies.
+ * Forwards WAMP calls over Kafka, as a request record and a reply record.
  *
  * <p>Start here: {@link io.starling.kafka.call.Calls}.
  */

@@ -24,14 +24,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of a partition that were read together, on their way to the subscribers: a few at a time,
- * since the router takes all that it is given, however slow the subscribers are.
+ * The records that one poll returned for a partition. They are published a few at a time, because
+ * the router accepts all that it is given, however slow the subscribers are.
  *
  * <pre>
- *   route -> the router tells what came of it -> settle -> route ... -> isRouted
+ *   route -> the router reports outcomes -> settle -> route ... -> isRouted
  * </pre>
  *
- * <p>Threads: belongs to that of the reader.
+ * <p>Threads: confined to the reader's thread.
  */
 final class Batch {
 
@@ -51,7 +51,7 @@ final class Batch {
   private final Traffic traffic;
   private final List<CompletableFuture<?>> letters = new ArrayList<>();
 
-  /** The first record that is not on its way. */
+  /** The index of the first record that has not been routed. */
   private int next;
 
   /** Whether the memory budget had no room for even the next record. */
@@ -65,15 +65,15 @@ final class Batch {
 
   private final Backoff.Retries retries = BACKOFF.start(new Random());
 
-  /** The records that are dead letters already, which a retry of an earlier record passes again. */
+  /** The records already dead-lettered, which are skipped when an earlier record is retried. */
   private final BitSet unreadables = new BitSet();
 
-  /** What is on its way, and the place of the record of each event. */
+  /** The events in flight. {@code places} holds the index of each one's record. */
   private List<IngressEvent> events = List.of();
 
   private final List<Integer> places = new ArrayList<>();
 
-  /** Why they were not published, or null; from the loop that has routed them. */
+  /** Each event's error URI, or null if it was published. Set by the routing loop. */
   private volatile List<@Nullable Uri> refusals = List.of();
 
   Batch(
@@ -93,7 +93,7 @@ final class Batch {
     this.traffic = traffic;
   }
 
-  /** Returns the memory of its records. */
+  /** Returns the estimated size of the records. */
   long bytes() {
     return records.stream()
         .mapToLong(it -> RecordSize.of(it.key(), it.value(), it.headers()))
@@ -104,16 +104,12 @@ final class Batch {
     return partition;
   }
 
-  /**
-   * Returns whether all records have reached the subscribers, or are dead letters; when settled.
-   */
+  /** Returns whether every record is published or dead-lettered. Valid only after settling. */
   boolean isRouted() {
     return next == records.size();
   }
 
-  /**
-   * Returns the offset behind those that are known to have, from which another node would go on.
-   */
+  /** Returns the offset after the settled records, at which another node would resume. */
   long offset() {
     int done = places.isEmpty() ? next : places.getFirst();
     return done == records.size() ? end : records.get(done).offset();
@@ -124,15 +120,15 @@ final class Batch {
     return violation;
   }
 
-  /** Returns a future that is done when Kafka has all dead letters. */
+  /** Returns a future that completes when Kafka has all dead letters. */
   CompletableFuture<Void> letters() {
     return CompletableFuture.allOf(letters.toArray(CompletableFuture[]::new));
   }
 
   /**
-   * Hands the next records over.
+   * Publishes the next records.
    *
-   * @param then is told when {@link #settle} is to be called, from any thread
+   * @param then runs, on any thread, when {@link #settle} should be called
    */
   void route(Router router, BooleanSupplier servesRealm, Runnable then) {
     List<IngressEvent> made = new ArrayList<>();
@@ -176,7 +172,7 @@ final class Batch {
             });
   }
 
-  /** Takes up what came of them; false when a record has to be tried again later. */
+  /** Processes the router's outcomes. Returns false if a record must be retried later. */
   boolean settle() {
     List<@Nullable Uri> told = refusals;
     refusals = List.of();

@@ -22,19 +22,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes records that make no event to a topic for them, with the reason and their place in
- * headers. What is too large for that topic goes without its value, and then without its key and
- * headers as well. What Kafka does not take at all is tried again until it does.
+ * Writes unpublishable records to the dead-letter topic, with the reason and source offset in
+ * headers. An oversized record is retried without its value, and then also without its key and
+ * headers. Other failures are retried indefinitely.
  *
- * <p>Threads: safe for all; writes on one of its own, since Kafka's library waits for a topic that
- * it does not find.
+ * <p>Threads: safe for all; writes on its own thread, because Kafka's producer blocks on an unknown
+ * topic.
  */
 final class DeadLetters implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
   private static final long RETRY_SECONDS = 2;
 
-  /** A letter in its forms, of which one is written. */
+  /** A dead letter in successively smaller forms, of which one is written. */
   private record Letter(
       List<ProducerRecord<byte[], byte[]>> forms, CompletableFuture<@Nullable Void> written) {}
 
@@ -56,9 +56,9 @@ final class DeadLetters implements AutoCloseable {
   }
 
   /**
-   * Puts a record aside; without a topic for dead letters it is only counted.
+   * Dead-letters a record. Without a dead-letter topic, it is only counted.
    *
-   * @return what is done when Kafka has it; its place may not be committed before
+   * @return completes when Kafka has it; its offset must not be committed earlier
    */
   CompletableFuture<?> add(ConsumerRecord<byte[], byte[]> unreadable, String reason) {
     traffic.failed(Count.UNREADABLE, reason);
@@ -70,7 +70,7 @@ final class DeadLetters implements AutoCloseable {
     return letter.written;
   }
 
-  /** Returns the whole record, and shorter ones for when it is too large. */
+  /** Returns the full dead letter, followed by smaller fallbacks. */
   private static List<ProducerRecord<byte[], byte[]>> forms(
       String topic, ConsumerRecord<byte[], byte[]> unreadable, String reason) {
     byte[] key = unreadable.key();
@@ -126,12 +126,12 @@ final class DeadLetters implements AutoCloseable {
     later.execute(() -> write(letter, 0));
   }
 
-  /** Returns why the last letter was not written; null when it was. */
+  /** Returns why the last write failed; null if it succeeded. */
   @Nullable String trouble() {
     return trouble;
   }
 
-  /** What was not written by now comes again, since its place was not committed. */
+  /** Unwritten records are read again, because their offsets were not committed. */
   @Override
   public void close() {
     writing.shutdownNow();

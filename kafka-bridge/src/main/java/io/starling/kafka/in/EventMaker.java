@@ -24,9 +24,9 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes events of records.
+ * Converts Kafka records to events.
  *
- * <p>Threads: belongs to one thread.
+ * <p>Threads: confined to one thread.
  */
 final class EventMaker {
 
@@ -52,9 +52,9 @@ final class EventMaker {
   }
 
   /**
-   * Makes the event of a record.
+   * Converts a record.
    *
-   * @throws RuntimeException when the record is not what the rule expects
+   * @throws RuntimeException if the record does not fit the rule
    */
   IngressEvent event(ConsumerRecord<byte[], byte[]> read, Reservation memory) {
     Map<String, ?> context = records.context(read, memory);
@@ -69,7 +69,7 @@ final class EventMaker {
         trace == null ? options : options.withAttributes(trace.addedTo(Map.of())));
   }
 
-  /** Records that a record has come; what follows from it belongs to that. */
+  /** Records a consumer span for a traced record, and returns the event's trace context. */
   private @Nullable TraceContext trace(ConsumerRecord<byte[], byte[]> read) {
     TraceContext came = TraceContext.of(name -> header(read, name));
     if (came == null) {
@@ -95,7 +95,7 @@ final class EventMaker {
         .withReceivers(options.receivers(context));
   }
 
-  /** Headers are texts, so these count as well. */
+  /** Also accepts "true" and "false", because header values are strings. */
   private static boolean isTrue(@Nullable Expression option, Map<String, ?> context) {
     return switch (option == null ? null : option.valueIn(context)) {
       case null -> false;

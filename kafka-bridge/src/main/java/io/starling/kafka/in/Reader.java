@@ -30,9 +30,8 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings in the records of one rule. It is a member of the rule's consumer group, in which each
- * node has one: a partition belongs to one of them at a time, and goes to another when its node
- * dies.
+ * Consumes one rule's records and publishes them as events. Each node has one member in the rule's
+ * consumer group, so a partition has one reader at a time, and moves if that node dies.
  *
  * <pre>
  *   poll -> a batch for each partition -> routed, in order -> commit
@@ -40,13 +39,13 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A partition whose subscribers are slow pauses, while the others continue as far as memory
- * allows. What was routed and not yet committed comes again after a failure, so events may come
- * twice and are not lost.
+ * allows. Uncommitted records are read again after a failure, so delivery is at least once.
  *
- * <p>While the rule is paused, all partitions are, and the reader stays in the group: Kafka forgets
- * the places of a group that is empty for some days.
+ * <p>A paused rule pauses all partitions but stays in the group, because Kafka deletes the offsets
+ * of a group that is empty for some days.
  *
- * <p>Threads: has one of its own; public methods are safe for all, but for those of its work.
+ * <p>Threads: has its own thread; public methods are safe for all, except the {@code Work}
+ * callbacks.
  */
 public final class Reader implements AutoCloseable, ConsumerThread.Work {
 
@@ -64,13 +63,13 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   private final Positions positions;
   private final ConsumerThread thread;
 
-  /** What is on its way, by partition. */
+  /** The batches in progress, by partition. */
   private final Map<TopicPartition, Batch> open = new HashMap<>();
 
-  /** Those of them that can go on; from any thread. */
+  /** The open batches that can proceed. Any thread adds to it. */
   private final LinkedBlockingQueue<Batch> ready = new LinkedBlockingQueue<>();
 
-  /** Those for which the router had no room. */
+  /** The open batches that the router refused, to be retried after the next poll. */
   private final List<Batch> refused = new ArrayList<>();
 
   private volatile boolean isPaused;
@@ -83,10 +82,10 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   private volatile @Nullable Long stalledSince;
 
   /**
-   * Joins the group of a rule.
+   * Joins a rule's consumer group.
    *
    * @param servesRealm false once the rule's realm is deleted, which is before the reader is closed
-   * @param isPaused whether it reads nothing until it is told to
+   * @param isPaused whether it starts paused
    */
   public Reader(
       IncomingRule rule,
@@ -112,7 +111,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     thread.start();
   }
 
-  /** Lets it rest in its group, or read again. What was read already still becomes events. */
+  /** Pauses or resumes reading. Records already polled are still published. */
   public void setPaused(boolean isPaused) {
     this.isPaused = isPaused;
   }
@@ -147,7 +146,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     }
   }
 
-  /** Returns how it does. */
+  /** Returns the reader's entry in {@code kafka.status}. */
   public Map<String, @Nullable Object> status() {
     Map<String, @Nullable Object> status = new LinkedHashMap<>();
     status.put("topics", rule.topics());
@@ -213,7 +212,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     return topics.hasChanged();
   }
 
-  /** Other nodes go on where this one is, and not where it was when it committed last. */
+  /** Commits the progress of open batches, so that the next owner does not repeat it. */
   private void handOver(
       KafkaConsumer<byte[], byte[]> consumer, Collection<TopicPartition> partitions) {
     for (TopicPartition partition : partitions) {
@@ -305,7 +304,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     lags = measured;
   }
 
-  /** Whoever reads nothing learns of new records only when they ask. */
+  /** A paused consumer does not fetch, so it must query the end offsets to know its lag. */
   private static Map<TopicPartition, Long> ends(KafkaConsumer<byte[], byte[]> consumer) {
     try {
       return consumer.endOffsets(consumer.assignment(), POLL);
@@ -314,7 +313,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     }
   }
 
-  /** Works on the open batches until all are done, or a turn is over. */
+  /** Processes the open batches until all are done or refused, or the time slice ends. */
   private void workOn() throws InterruptedException {
     long end = System.nanoTime() + TURN_NANOS;
     while (open.size() > refused.size()) {
@@ -346,7 +345,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     }
   }
 
-  /** Reads no more of partitions whose records are still on their way, or of any. */
+  /** Pauses the partitions with open batches, or all if the rule is paused or memory is short. */
   private void pause(KafkaConsumer<byte[], byte[]> consumer) {
     boolean rests = isPaused;
     Set<TopicPartition> before = consumer.paused();

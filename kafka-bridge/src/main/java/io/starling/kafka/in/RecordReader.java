@@ -24,9 +24,9 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what records have for sessions.
+ * Decodes Kafka records into expression contexts and WAMP payloads.
  *
- * <p>Threads: belongs to one thread.
+ * <p>Threads: confined to one thread.
  */
 public final class RecordReader {
 
@@ -41,10 +41,10 @@ public final class RecordReader {
   private final boolean needsValue;
 
   /**
-   * Makes a reader.
+   * Creates a reader.
    *
-   * @param others what else will be asked for in the contexts of records
-   * @param node the name of this node, which rules can name
+   * @param others the other expressions that will be evaluated on the records
+   * @param node this node's name, which rules can refer to
    */
   public RecordReader(Content content, List<Expression> others, String node) {
     this.content = content;
@@ -60,19 +60,19 @@ public final class RecordReader {
   }
 
   /**
-   * Returns what expressions can ask of a record.
+   * Returns the context for evaluating expressions on a record.
    *
    * @param memory is charged with the parsed value
-   * @throws RuntimeException when the value is needed and cannot be read
+   * @throws RuntimeException if the value is needed and cannot be decoded
    */
   public Map<String, ?> context(ConsumerRecord<byte[], byte[]> read, LongConsumer memory) {
     return Map.of("record", facts(read, memory), "broker", broker);
   }
 
   /**
-   * Returns the arguments that a record makes.
+   * Converts a record to a WAMP payload.
    *
-   * @param context of the record
+   * @param context the record's expression context
    * @param memory is charged with what the expressions build
    */
   public Payload payload(
@@ -115,7 +115,7 @@ public final class RecordReader {
     return Untyped.dict(value);
   }
 
-  /** Returns what expressions can ask of a record; the value is decoded only for those that ask. */
+  /** Returns a record's fields. The value is decoded only if an expression needs it. */
   private Map<String, @Nullable Object> facts(
       ConsumerRecord<byte[], byte[]> read, LongConsumer memory) {
     Map<String, @Nullable Object> facts = new HashMap<>();
@@ -168,7 +168,7 @@ public final class RecordReader {
     }
   }
 
-  /** Keys and headers are text, mostly. */
+  /** Decodes a key or header as UTF-8, or returns the bytes if that fails. */
   private static @Nullable Object text(byte @Nullable [] encoded) {
     if (encoded == null) {
       return null;

@@ -54,7 +54,7 @@ final class TopicIdentity {
     needsCheck.set(true);
   }
 
-  /** Compares the ids if needed. Reading must also work with a service that does not tell them. */
+  /** Compares the ids if needed. Reading must also work if the broker does not provide them. */
   void check() {
     if (System.nanoTime() - nextCheck < 0 || !needsCheck.getAndSet(false)) {
       return;

@@ -1,5 +1,5 @@
 /**
- * Records on their way from Kafka.
+ * Consumes Kafka records and publishes them as events.
  *
  * <p>Start here: {@link io.starling.kafka.in.Reader}.
  */

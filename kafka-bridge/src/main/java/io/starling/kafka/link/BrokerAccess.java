@@ -29,7 +29,7 @@ public final class BrokerAccess {
    */
   private static final String PROPERTY = "sasl.starling.access";
 
-  /** What Kafka's permissions can depend on. */
+  /** The parts of the identity that Kafka's ACLs can depend on. */
   record KafkaUser(@Nullable String name, @Nullable X500Principal subject) {}
 
   private record Known(long version, KafkaUser user) {}
@@ -38,7 +38,6 @@ public final class BrokerAccess {
   private final OutboundPolicy outbound;
   private volatile @Nullable Known known;
 
-  /** Creates the access of one connection. */
   public BrokerAccess(Supplier<BrokerBridge.Identity> identity, OutboundPolicy outbound) {
     this.identity = identity;
     this.outbound = outbound;

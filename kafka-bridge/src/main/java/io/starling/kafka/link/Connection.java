@@ -33,10 +33,10 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a connection, and the clients that it makes. Kafka's library finds its own
- * classes by the thread's class loader, which is not the one that has them.
+ * A configured Kafka connection, and the factory of its clients. Clients are created with a
+ * switched context class loader, because Kafka's library looks up its own classes there.
  *
- * <p>Threads: safe for all; the producer is shared, a consumer belongs to who asked for it.
+ * <p>Threads: safe for all; the producer is shared, and a consumer belongs to its caller.
  */
 public final class Connection implements AutoCloseable {
 
@@ -66,11 +66,11 @@ public final class Connection implements AutoCloseable {
       new AtomicReference<>();
 
   /**
-   * Makes a connection; nothing is opened yet.
+   * Opens nothing yet.
    *
-   * @param node the name of this node, by which Kafka's operators know its clients
-   * @param properties of Kafka's client library
-   * @param tracer records what goes over it
+   * @param node this node's name, for the default {@code client.id}
+   * @param properties the Kafka client properties
+   * @param tracer traces the records sent and received
    * @param consumerMemory is shared by all connections of the node
    */
   public Connection(
@@ -100,7 +100,7 @@ public final class Connection implements AutoCloseable {
     return consumerMemory;
   }
 
-  /** Returns a failure with its root cause, such as a certificate's fault, and without secrets. */
+  /** Describes a failure and its root cause, such as an invalid certificate, without secrets. */
   public String describe(Throwable failure) {
     String text = FailureText.of(failure);
     String root = FailureText.of(rootCause(failure));
@@ -129,16 +129,15 @@ public final class Connection implements AutoCloseable {
     return name;
   }
 
-  /** Returns what records what goes over it. */
   public Tracer tracer() {
     return tracer;
   }
 
   /**
-   * Returns the producer, which is made when it is first needed. When it is another one than
-   * before, all that was given to the one before has failed already.
+   * Returns the lazily created producer. If it has been replaced, all records that were pending in
+   * the previous one have already failed.
    *
-   * @throws KafkaException when there can be none now, as when no broker's name can be resolved
+   * @throws KafkaException if it cannot be created now, for example if no broker name resolves
    */
   public Producer<byte[], byte[]> producer() {
     followUser();
@@ -149,7 +148,7 @@ public final class Connection implements AutoCloseable {
     return access.user();
   }
 
-  /** Open connections would go on as the old user, whose permissions are about to be revoked. */
+  /** Reconnects after a user change, because the old user's permissions may be revoked soon. */
   private void followUser() {
     BrokerAccess.KafkaUser user = user();
     BrokerAccess.KafkaUser before = sharedUser.get();
@@ -159,7 +158,7 @@ public final class Connection implements AutoCloseable {
     }
   }
 
-  /** Replaces a producer that has thrown something. */
+  /** Replaces a producer that has thrown an exception. */
   public void discard(Producer<byte[], byte[]> broken, RuntimeException thrown) {
     producer.discard(broken, thrown);
   }
@@ -187,11 +186,11 @@ public final class Connection implements AutoCloseable {
   }
 
   /**
-   * Sends a record to Kafka. The producer takes it only when it knows the topic, which may need
-   * several tries at first.
+   * Sends a record. The producer accepts it only once it has the topic's metadata, which can take
+   * several attempts.
    *
-   * @param patience how long to wait for that
-   * @return the place of the record
+   * @param patience how long to keep trying
+   * @return the record's partition and offset
    */
   public CompletableFuture<RecordMetadata> send(
       ProducerRecord<byte[], byte[]> made, Duration patience) {
@@ -226,9 +225,9 @@ public final class Connection implements AutoCloseable {
   }
 
   /**
-   * Makes a consumer that commits only what it is told to.
+   * Creates a consumer without auto-commit.
    *
-   * @param group null for a consumer that is told its partitions
+   * @param group null for a consumer with manually assigned partitions
    * @param fetchSize applies unless the properties set {@code fetch.max.bytes}
    * @param deserializer for keys and values
    */
@@ -273,7 +272,6 @@ public final class Connection implements AutoCloseable {
     return ofClient(OF_CONSUMERS, OF_PRODUCERS);
   }
 
-  /** Returns the lookup of topic ids. */
   public TopicIds topicIds() {
     followUser();
     return topicIds;
@@ -291,7 +289,7 @@ public final class Connection implements AutoCloseable {
     return producer.retries();
   }
 
-  /** Sums a metric up that may be there once for each broker, and leaves out those of topics. */
+  /** Sums a metric, which may exist once per broker, and skips its per-topic variants. */
   public static double sum(Map<MetricName, ? extends Metric> metrics, String name) {
     double sum = 0;
     for (Map.Entry<MetricName, ? extends Metric> metric : metrics.entrySet()) {
@@ -304,17 +302,17 @@ public final class Connection implements AutoCloseable {
     return sum;
   }
 
-  /** Returns whether a client has a connection to any broker, as its metrics tell. */
+  /** Returns whether a client's metrics show a connection to any broker. */
   public static boolean isConnected(Map<MetricName, ? extends Metric> metrics) {
     return sum(metrics, "connection-count") > 0;
   }
 
-  /** Returns how many connections to brokers a client has opened so far, as its metrics tell. */
+  /** Returns how many broker connections a client has opened, according to its metrics. */
   public static double opened(Map<MetricName, ? extends Metric> metrics) {
     return sum(metrics, "connection-creation-total");
   }
 
-  /** Returns the properties without those of the other kind of client, of which one would warn. */
+  /** Omits the other client type's properties, which would cause warnings. */
   private Map<String, String> ofClient(Set<String> own, Set<String> others) {
     Map<String, String> rest = new HashMap<>(properties);
     rest.keySet().removeIf(key -> others.contains(key) && !own.contains(key));
@@ -329,7 +327,7 @@ public final class Connection implements AutoCloseable {
     thread.setContextClassLoader(KafkaProducer.class.getClassLoader());
     try {
       return making.get();
-    } catch (KafkaException | LinkageError e) { // It says only that there is no client now.
+    } catch (KafkaException | LinkageError e) { // Its own message only says that creation failed.
       Throwable cause = rootCause(e);
       throw new KafkaException(e instanceof Error ? cause.toString() : cause.getMessage(), e);
     } finally {
@@ -337,7 +335,7 @@ public final class Connection implements AutoCloseable {
     }
   }
 
-  /** Waits a short while for what is under way, and ends. */
+  /** Closes the clients, after a short wait for records in flight. */
   @Override
   public void close() {
     topicIds.close();

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the evidence that a rule's consumers work. An empty poll is none, because the library
- * also returns it when no broker answers. Its metrics count the real responses.
+ * Tracks whether a rule's consumers work. An empty poll proves nothing, because the library also
+ * returns it when no broker responds. Its metrics count the real responses.
  *
  * <p>Threads: belongs to the consumer's thread; the public methods are safe for all.
  */
@@ -54,7 +54,7 @@ public final class ConsumerHealth {
     trustedFrom = System.nanoTime() + (contact.problem() == null ? 0 : SETTLING_NANOS);
   }
 
-  /** Any failure except a timeout says more than "unreachable" does. */
+  /** A failure other than a timeout replaces the less specific "unreachable". */
   void failed(String reason, boolean isTimeout) {
     contact.failed(reason);
     if (!isTimeout) {

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A thread that reads from Kafka with a consumer of its own. When that fails, it rests and begins
- * anew with another consumer.
+ * A thread that polls its own Kafka consumer. After a failure, it backs off and restarts with a new
+ * consumer.
  *
  * <p>Threads: safe for all.
  */
@@ -36,13 +36,13 @@ public final class ConsumerThread implements AutoCloseable {
   /** What the thread does. */
   public interface Work {
 
-    /** Says what a new consumer reads. */
+    /** Sets up a new consumer's subscription or assignment. */
     void begin(KafkaConsumer<byte[], byte[]> consumer);
 
     /**
-     * Polls once, for some hundred milliseconds at most; called again and again.
+     * Polls once, for at most a few hundred milliseconds. Called in a loop.
      *
-     * @return how long to rest before the next time
+     * @return the pause before the next call
      */
     Duration step(KafkaConsumer<byte[], byte[]> consumer) throws InterruptedException;
 
@@ -57,7 +57,7 @@ public final class ConsumerThread implements AutoCloseable {
       return false;
     }
 
-    /** Reading has failed, and begins anew soon. */
+    /** Reading has failed, and restarts soon. */
     default void failed(String reason) {}
   }
 
@@ -73,13 +73,13 @@ public final class ConsumerThread implements AutoCloseable {
       Backoff.doubling(PAUSE_MIN, PAUSE_MAX).start(new Random());
   private volatile @Nullable KafkaConsumer<byte[], byte[]> consumer;
 
-  /** The failures since it last worked; each is logged once. */
+  /** The failures since the last success. Each is logged once. */
   private final Set<String> reasons = new HashSet<>();
 
   /**
-   * Begins to read.
+   * Creates the thread without starting it.
    *
-   * @param group null for a consumer outside of any group
+   * @param group null for a consumer without a group
    */
   public ConsumerThread(
       String name, Connection connection, @Nullable String group, List<String> topics, Work work) {
@@ -92,7 +92,7 @@ public final class ConsumerThread implements AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
   }
 
-  /** Starts the thread, when all that its work needs is there. */
+  /** Starts the thread. Its work must be fully initialized. */
   public void start() {
     thread.start();
   }
@@ -128,8 +128,8 @@ public final class ConsumerThread implements AutoCloseable {
       hasBegun = true;
       poll(made, limit, leaders, user);
     } catch (WakeupException _) {
-      // It ends.
-    } catch (RuntimeException | Error failure) { // Also of a bug: reading does not end for ever.
+      // The thread is closing.
+    } catch (RuntimeException | Error failure) { // Even a bug must not stop reading for good.
       if (hasBegun && work.needsNewConsumer()) {
         return;
       }
@@ -205,12 +205,11 @@ public final class ConsumerThread implements AutoCloseable {
     return problem != null ? problem : leaders.inspect(all, System.nanoTime());
   }
 
-  /** Returns the evidence that reading works. */
   public ConsumerHealth health() {
     return health;
   }
 
-  /** Rests for a while, and tells whether the thread is to end, which ends the rest as well. */
+  /** Pauses, and returns true as soon as the thread is closing. */
   private boolean rests(long millis) throws InterruptedException {
     return closing.await(millis, TimeUnit.MILLISECONDS);
   }

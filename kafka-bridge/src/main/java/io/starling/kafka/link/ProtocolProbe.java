@@ -54,9 +54,9 @@ final class ProtocolProbe {
   }
 
   /**
-   * Asks all bootstrap brokers, unless Kafka has answered before. The first answer counts.
+   * Probes all bootstrap brokers, unless an earlier probe succeeded. The first response decides.
    *
-   * @throws KafkaException if it is in another protocol
+   * @throws KafkaException if that response is in another protocol
    */
   void check() {
     if (!isNeeded) {

@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The producer of a connection, which is made when it is first needed.
+ * A connection's lazily created producer.
  *
- * <p>A producer whose first login fails never writes anything, even when it can log in later: it
- * waits for ever for its id (KAFKA-20237). So it is closed as soon as a login has worked, and the
- * next one takes its place. Records that it has taken fail with a {@link KafkaException}. None of
- * them was sent, so they can go to the next producer.
+ * <p>A producer whose first login fails never writes anything, even after a later login succeeds:
+ * it waits forever for its producer id (KAFKA-20237). It is therefore replaced as soon as a login
+ * succeeds. Its pending records fail with a {@link KafkaException}. None of them was sent, so the
+ * next producer can send them.
  *
  * <p>Threads: safe for all.
  */
@@ -32,7 +32,7 @@ final class SharedProducer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SharedProducer.class);
   private static final Duration FLUSH_MAX = Duration.ofSeconds(5);
 
-  /** What a while is. */
+  /** The delay of the {@code later} executor. */
   private static final Duration TURN = Duration.ofSeconds(1);
 
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
@@ -55,21 +55,17 @@ final class SharedProducer implements AutoCloseable {
             TURN.toMillis(), TimeUnit.MILLISECONDS, Thread.ofVirtual().name("kafka-login")::start));
   }
 
-  /**
-   * Makes one.
-   *
-   * @param later runs what looks after a producer, after a while
-   */
+  /** Takes an executor that runs each check of the producer after a delay. */
   SharedProducer(Supplier<Producer<byte[], byte[]>> making, Executor later) {
     this.making = making;
     this.later = later;
   }
 
   /**
-   * Returns the producer. When it is another one than before, all that was given to the one before
-   * has failed already.
+   * Returns the producer. If it has been replaced, all records that were pending in the previous
+   * one have already failed.
    *
-   * @throws KafkaException when there is none now
+   * @throws KafkaException if none is available now
    */
   synchronized Producer<byte[], byte[]> get() {
     awaitRetirement();
@@ -91,7 +87,7 @@ final class SharedProducer implements AutoCloseable {
     return made;
   }
 
-  /** Each attempt asks for names of hosts or tokens, so all that come soon share its failure. */
+  /** Each attempt makes DNS or token requests, so a failure is cached during the backoff. */
   private Producer<byte[], byte[]> make() {
     try {
       return making.get();
@@ -102,7 +98,7 @@ final class SharedProducer implements AutoCloseable {
     }
   }
 
-  /** Forgets the failure after a pause, a while at a time. */
+  /** Clears the cached failure after a pause, in steps of the executor's delay. */
   private void rest(Duration pause) {
     later.execute(
         () -> {
@@ -119,9 +115,9 @@ final class SharedProducer implements AutoCloseable {
   }
 
   /**
-   * Replaces a producer that has thrown something: after a grave error it does so for ever.
+   * Replaces a producer that has thrown, because after a fatal error it always does.
    *
-   * @param thrown which may also say that its caller was interrupted
+   * @param thrown the exception; an interrupt does not replace the producer
    */
   void discard(Producer<byte[], byte[]> broken, RuntimeException thrown) {
     if (!(thrown instanceof InterruptException)) {
@@ -157,7 +153,7 @@ final class SharedProducer implements AutoCloseable {
     later.execute(() -> look(made));
   }
 
-  /** Looks after a producer until it has sent its first record, and so has its id. */
+  /** Monitors a producer until it has sent its first record, and thus has its id. */
   private void look(Producer<byte[], byte[]> made) {
     Map<MetricName, ? extends Metric> metrics = made.metrics();
     if (Connection.sum(metrics, "record-send-total") > 0) {
@@ -175,7 +171,7 @@ final class SharedProducer implements AutoCloseable {
     return made.equals(present) && !isClosed;
   }
 
-  /** Closing may take seconds when a broker does not answer, and nobody waits for that. */
+  /** Closes outside the lock, because that can take seconds if a broker does not respond. */
   private void replace(Producer<byte[], byte[]> failed) {
     synchronized (this) {
       if (!isPresent(failed)) {
@@ -200,12 +196,12 @@ final class SharedProducer implements AutoCloseable {
     }
   }
 
-  /** Returns how many records it has sent again, because Kafka had not confirmed them. */
+  /** Returns how many unacknowledged records the current producer has resent. */
   synchronized double retries() {
     return present == null ? 0 : Connection.sum(present.metrics(), "record-retry-total");
   }
 
-  /** Waits a short while for what is under way, and ends. */
+  /** Closes the producer, after a short wait for records in flight. */
   @Override
   public void close() {
     Producer<byte[], byte[]> last;

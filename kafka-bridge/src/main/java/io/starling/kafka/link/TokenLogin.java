@@ -19,11 +19,11 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 
 /**
- * Gets the tokens that the node logs in with at Kafka, by the client credentials of OAuth 2.0.
- * Kafka's library asks for a new one before the last has expired. Its own login for this needs
- * Jackson, which would be the largest jar of the bridge.
+ * Fetches Kafka login tokens with the OAuth 2.0 client credentials grant. Kafka's library requests
+ * a new token before the last one expires. Its own handler needs Jackson, which would be the
+ * bridge's largest jar.
  *
- * <p>Threads: one at a time, which may wait.
+ * <p>Threads: one at a time, which may block.
  */
 public final class TokenLogin implements AuthenticateCallbackHandler {
 
@@ -43,7 +43,7 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
 
   private BrokerAccess access = BrokerAccess.in(Map.of());
 
-  /** Made by Kafka's library. */
+  /** Called by Kafka's library. */
   public TokenLogin() {}
 
   @Override

@@ -10,7 +10,7 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rules of a document have done on this node.
+ * The counters of one document's rules on this node.
  *
  * <p>Threads: safe for all.
  */
@@ -102,7 +102,7 @@ public final class Traffic {
   private final RefusedTopics refusedTopics = new RefusedTopics();
   private volatile @Nullable String lastError;
 
-  /** Creates empty counts, and passes the losses and skips on. */
+  /** Creates zeroed counters. Lost and skipped messages are also reported to {@code losses}. */
   public Traffic(ObjLongConsumer<LossCause> losses) {
     this.losses = losses;
     for (Count count : Count.values()) {
@@ -115,7 +115,6 @@ public final class Traffic {
     return refusedTopics;
   }
 
-  /** Counts some. */
   public void add(Count count, long number) {
     add(count, count.cause, number);
   }
@@ -145,19 +144,18 @@ public final class Traffic {
     }
   }
 
-  /** Counts something that went wrong, and remembers why. */
+  /** Counts a failure, and stores its reason as the last error. */
   public void failed(Count count, String reason) {
     add(count, 1);
     lastError = reason;
   }
 
-  /** Returns how many there were. */
   public long get(Count count) {
     LongAdder adder = counts.get(count);
     return adder == null ? 0 : adder.sum();
   }
 
-  /** Returns what went wrong last; null when nothing did. */
+  /** Returns the reason of the last failure, or null. */
   public @Nullable String lastError() {
     return lastError;
   }

@@ -1,5 +1,5 @@
 /**
- * Connections to Kafka, and what is counted of them.
+ * Kafka connections, their clients and their counters.
  *
  * <p>Start here: {@link io.starling.kafka.link.Connection}.
  */

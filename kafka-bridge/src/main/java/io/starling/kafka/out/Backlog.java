@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The records that wait on disk, and what happens when the disk has no more room for them.
+ * Adds records to a spool, replays them, and applies the policy for a full spool.
  *
  * <p>Threads: safe for all, but only the writer's thread hands over. No lock is held during that.
  */
@@ -38,10 +38,10 @@ final class Backlog {
   private volatile boolean hasRoom = true;
   private boolean isWritable = true;
 
-  /** Whether nothing is left to be removed, or it was tried in vain since the last event. */
+  /** Whether the spool is empty, or trimming it has failed since the last event. */
   private boolean isTidy;
 
-  /** What was read and could not be handed over. */
+  /** An entry that was read, but could not be handed over. */
   private Spool.@Nullable Entry next;
 
   Backlog(Spool spool, Pending pending, Function<String, Traffic> traffic, boolean dropsOldest) {
@@ -51,7 +51,7 @@ final class Backlog {
     this.dropsOldest = dropsOldest;
   }
 
-  /** Returns whether publications may come; from any thread. */
+  /** Returns whether new publications are accepted; safe for all threads. */
   boolean hasRoom() {
     return hasRoom;
   }
@@ -67,10 +67,10 @@ final class Backlog {
   }
 
   /**
-   * Queues entries behind all others.
+   * Appends entries to the spool.
    *
-   * @param handover has what comes before them, which is written first
-   * @return false if the disk does not take them now
+   * @param handover holds the older in-memory records, which are spooled first
+   * @return false if the disk write fails
    */
   synchronized boolean add(List<byte[]> entries, Handover handover) {
     isTidy = false;
@@ -96,7 +96,7 @@ final class Backlog {
     }
   }
 
-  /** Lets the receipt of a record with a number in the spool wait until Kafka has answered. */
+  /** Holds a spooled record's receipt until Kafka responds. */
   synchronized void await(long number, KafkaReceipt receipt) {
     while (!awaited.isEmpty() && awaited.element().receipt.outcome().isDone()) {
       awaited.remove();
@@ -112,7 +112,7 @@ final class Backlog {
     return first != null && first.number == entry.number() ? first.receipt : null;
   }
 
-  /** Takes back the oldest entry, which was read and which Kafka does not take now. */
+  /** Puts back the oldest entry, because the producer does not accept it now. */
   synchronized void putBack(Spool.Entry entry) {
     next = entry;
     awaited.forEach(it -> it.receipt.spooled(UNREACHABLE));
@@ -129,7 +129,7 @@ final class Backlog {
     }
   }
 
-  /** Hands over some of what waits; false when Kafka is still away. */
+  /** Hands over a batch of spooled entries; false if Kafka is still unreachable. */
   boolean handOver(Handover handover) {
     return handOver(handover, TOGETHER_MAX);
   }
@@ -168,7 +168,7 @@ final class Backlog {
     return entry;
   }
 
-  /** Gives an entry, unless it holds no record: such a one would be in the way for ever. */
+  /** Hands over an entry. A corrupt one is dropped, because it would block the spool forever. */
   private boolean giveSound(Spool.Entry entry, Handover handover) {
     try {
       return handover.give(entry, receiptOf(entry));
@@ -181,7 +181,7 @@ final class Backlog {
     }
   }
 
-  /** Removes what has arrived. */
+  /** Trims the confirmed entries from the spool. */
   synchronized void tidy() {
     if (!isTidy) {
       tidyNow();
@@ -199,7 +199,7 @@ final class Backlog {
     hasRoom = dropsOldest || !spool.isFull();
   }
 
-  /** Ends, with what Kafka has not confirmed. */
+  /** Spools the records that Kafka has not confirmed, and closes the spool. */
   synchronized void close(Handover handover) {
     try (spool) {
       if (isEmpty()) {

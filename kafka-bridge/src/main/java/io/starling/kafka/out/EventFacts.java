@@ -12,10 +12,10 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What expressions can ask of an event. Each part is made when it is asked for, since a rule needs
- * few of them, and to decode the arguments costs most.
+ * The {@code event} object of expressions. Its fields are computed lazily, because a rule needs few
+ * of them, and decoding the arguments is expensive.
  *
- * <p>Threads: belongs to one thread.
+ * <p>Threads: confined to one thread.
  */
 final class EventFacts extends AbstractMap<String, Object> {
 
@@ -31,9 +31,9 @@ final class EventFacts extends AbstractMap<String, Object> {
   private @Nullable Object kwargs;
 
   /**
-   * Makes the facts of an event.
+   * Wraps an event.
    *
-   * @param time when it was published, in milliseconds since 1970
+   * @param time the publication time, in epoch milliseconds
    * @param payloads decodes the arguments
    * @param memory is charged with them
    */

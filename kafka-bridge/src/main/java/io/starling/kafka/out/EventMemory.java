@@ -18,7 +18,7 @@ final class EventMemory {
   /** The memory of the objects that one rule needs for an event. */
   static final int PER_RULE = 200;
 
-  /** So short a queue may overdraw the budget, so that other holders cannot stop the events. */
+  /** A queue up to this size may overdraw the budget, so that other holders cannot starve it. */
   private static final long OVERDRAFT_MAX = 1 << 20;
 
   private final Reservation reservation;

@@ -105,7 +105,7 @@ final class Handover {
   /** The records that wait for their topic, by topic. */
   private final Map<String, Queue<Entry<Given>>> held = new HashMap<>();
 
-  /** The record that the writer is giving. It is in the outbox only for a part of that time. */
+  /** The record that the writer is sending. It is in the outbox for only part of that time. */
   private volatile @Nullable Given inHand;
 
   /** Whether a record was taken since all were last written to disk. */
@@ -139,7 +139,7 @@ final class Handover {
     return isAway || outbox.isSilent();
   }
 
-  /** Returns why Kafka is away; null if it is not. */
+  /** Returns why Kafka is unavailable; null if it is available. */
   @Nullable String outage() {
     if (!isAway()) {
       return null;
@@ -163,13 +163,13 @@ final class Handover {
     return outbox.bytes();
   }
 
-  /** Takes the record of an event that is nowhere else, so that {@link #keep} includes it. */
+  /** Holds a record that exists only in memory, so that {@link #keep} includes it. */
   void take(RecordForm form, @Nullable KafkaReceipt receipt) {
     inHand = new Given(form, null, receipt);
     hasUnkept = true;
   }
 
-  /** Gives the record that was taken; false when Kafka is away. */
+  /** Sends the record that was taken; false if Kafka is unavailable. */
   boolean giveTaken() {
     return give(Objects.requireNonNull(inHand));
   }
@@ -181,7 +181,7 @@ final class Handover {
     return taken.kept().get();
   }
 
-  /** Gives a record that stays on disk until it has arrived; false when Kafka is away. */
+  /** Sends a spooled record, which stays on disk until confirmed; false if Kafka is unavailable. */
   boolean give(Spool.Entry entry, @Nullable KafkaReceipt receipt) {
     return give(new Given(RecordForm.read(entry.bytes()), entry, receipt));
   }
@@ -218,7 +218,7 @@ final class Handover {
     return false;
   }
 
-  /** Gives again what came back or was held, also when nothing new comes. */
+  /** Resends returned and held records, even if no new record arrives. */
   void giveAgain() {
     sender.watch();
     Producer<byte[], byte[]> producer = outbox.hasQueued() || !held.isEmpty() ? producer() : null;
@@ -227,7 +227,7 @@ final class Handover {
     }
   }
 
-  /** Returns the producer; null when there can be none now. */
+  /** Returns the producer, or null if it cannot be created now. */
   private @Nullable Producer<byte[], byte[]> producer() {
     try {
       return producers.get();
@@ -238,8 +238,9 @@ final class Handover {
   }
 
   /**
-   * Gives again what came back, which keeps the order: when there is another producer, all that the
-   * one before had has come back. What is held is younger than that.
+   * Resends the records that a closed producer returned, and then the held ones, which are newer.
+   * This keeps the order, because a producer is replaced only after it has returned all its
+   * records.
    */
   private boolean giveAgain(Producer<byte[], byte[]> producer) {
     for (Entry<Given> next = outbox.next(); next != null; next = outbox.next()) {
@@ -249,7 +250,7 @@ final class Handover {
       }
     }
     if (outbox.hasQueued()) {
-      return false; // More may come back.
+      return false; // More records may be returned.
     }
     for (String topic : List.copyOf(held.keySet())) {
       if (!sender.isEarly(topic) && !giveHeld(producer, topic)) {
@@ -259,7 +260,7 @@ final class Handover {
     return true;
   }
 
-  /** Gives what was held for a topic, as far as Kafka takes it; false when Kafka is away. */
+  /** Sends as many of a topic's held records as possible; false if Kafka is unavailable. */
   private boolean giveHeld(Producer<byte[], byte[]> producer, String topic) {
     Queue<Entry<Given>> waiting = Objects.requireNonNull(held.get(topic));
     for (Entry<Given> next = waiting.poll(); next != null; next = waiting.poll()) {
@@ -284,7 +285,7 @@ final class Handover {
     return entry.message().form().made().topic();
   }
 
-  /** Sends a record, or holds it behind others for its topic; false when Kafka is away. */
+  /** Sends a record, or queues it after its topic's held records; false if Kafka is unavailable. */
   private boolean send(Producer<byte[], byte[]> producer, Entry<Given> next) {
     if (held.containsKey(topic(next))) {
       hold(next);
@@ -370,7 +371,7 @@ final class Handover {
     }
   }
 
-  /** Tells each reason once, until Kafka takes events again. */
+  /** Updates the outage state. Each reason is logged once per outage. */
   private void setAway(boolean away, @Nullable Throwable cause) {
     if (away) {
       isAway = true;
@@ -394,14 +395,14 @@ final class Handover {
     }
   }
 
-  /** Waits for no room any more, since the producer ends. */
+  /** Stops waiting for room in the outbox, because the producer is closing. */
   void end() {
     hasEnded = true;
   }
 
   /**
-   * Brings the records to disk that are in memory alone. All that the disk has must have been
-   * handed over before them, which keeps the order.
+   * Spools the records that are only in memory. To keep the order, all spooled records must have
+   * been handed over before them.
    */
   void keep() throws IOException {
     List<Given> missing = hasUnkept ? onlyInMemory() : List.of();
@@ -410,7 +411,7 @@ final class Handover {
           spool.appendRead(missing.stream().map(it -> it.form().write()).toList());
       for (int i = 0; i < kept.size(); i++) {
         missing.get(i).kept().set(kept.get(i));
-        if (missing.get(i).isSettled().get()) { // It has arrived while it was written.
+        if (missing.get(i).isSettled().get()) { // Confirmed during the write.
           spool.confirm(kept.get(i));
         }
       }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One rule's answer to a publisher that waits. The first outcome counts.
+ * One rule's acknowledgement to a waiting publisher. The first outcome wins.
  *
  * <p>Threads: safe for all.
  */
@@ -43,7 +43,7 @@ final class KafkaReceipt {
     return outcome;
   }
 
-  /** Returns whether the publisher waits for Kafka itself, and not only for a safe place. */
+  /** Returns whether the publisher waits for Kafka itself, not just for the spool. */
   boolean needsKafka() {
     return rule.isConfirmed();
   }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Outgoing implements Outlet {
 
-  /** What the latest topics have is remembered; more topics than these are looked up again. */
+  /** The size of a realm's cache of rules by topic. A full cache is cleared. */
   private static final int KNOWN_MAX = 10_000;
 
   private record Table(
@@ -44,11 +44,11 @@ public final class Outgoing implements Outlet {
   private volatile Table table = new Table(Map.of(), Map.of(), Map.of());
 
   /**
-   * Follows no rules yet.
+   * Starts without rules.
    *
-   * @param writers take the events
+   * @param writers receive the events
    * @param budget is charged with the events until the writers have passed them on
-   * @param traffic the counts of each document
+   * @param traffic the counters of each document
    * @param incarnation returns how often a realm of a name was deleted
    */
   public Outgoing(
@@ -62,7 +62,7 @@ public final class Outgoing implements Outlet {
     this.writers = writers;
   }
 
-  /** Follows the rules of these documents from now on. */
+  /** Replaces the rules with those in these documents. */
   public void follow(Collection<RuleDocument> documents) {
     Map<Uri, PatternTable<List<OutgoingRule>>> byRealm = new HashMap<>();
     Map<Uri, ConcurrentHashMap<Uri, List<OutgoingRule>>> known = new HashMap<>();
@@ -193,7 +193,7 @@ public final class Outgoing implements Outlet {
     return receipts.isEmpty() ? Taken.AT_ONCE : await(receipts, then);
   }
 
-  /** Answers when all rules have. An error that asks for a retry replaces one that does not. */
+  /** Responds when all rules have an outcome. A retryable error overrides a permanent one. */
   private static Taken await(List<KafkaReceipt> receipts, Consumer<@Nullable Failure> then) {
     CompletableFuture<@Nullable Failure> all = receipts.getFirst().outcome();
     for (KafkaReceipt next : receipts.subList(1, receipts.size())) {

@@ -26,7 +26,7 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that a procedure writes, and trials of rules.
+ * Implements {@code kafka.produce} and the dry runs of {@code kafka.test}.
  *
  * <p>Threads: safe for all; {@link #produce} waits for Kafka.
  */
@@ -38,20 +38,16 @@ public final class Production {
 
   private final Map<String, Connection> connections;
 
-  /**
-   * Writes nothing yet.
-   *
-   * @param connections by their names
-   */
+  /** Takes the connections by name. */
   public Production(Map<String, Connection> connections) {
     this.connections = connections;
   }
 
   /**
-   * Writes a record, and returns when Kafka has it.
+   * Writes a record, and waits for Kafka's acknowledgement.
    *
    * @param written topic, key, value, headers, partition and client_id; the value becomes JSON
-   * @param rights of the realm that asks
+   * @param rights the permissions of the caller's realm
    */
   public Map<String, Object> produce(Map<String, ?> written, WritingRights rights) {
     written.keySet().stream()
@@ -118,10 +114,10 @@ public final class Production {
     };
   }
 
-  // ---------------------------------------------------------------------------- trials
+  // -------------------------------------------------------------------------- dry runs
 
   /**
-   * Tells what rules would make of an event.
+   * Returns the records that the rules would create for an event.
    *
    * @param event realm, topic, args and kwargs
    */

@@ -33,7 +33,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes records of events and calls.
+ * Builds Kafka records from events and calls.
  *
  * <p>Threads: one at a time.
  */
@@ -51,10 +51,10 @@ public final class RecordMaker {
   private final Map<SerializerFormat, ValueCodec> codecs = new EnumMap<>(SerializerFormat.class);
 
   /**
-   * Makes a maker.
+   * Creates a record builder.
    *
-   * @param node the name of this node, which rules can name
-   * @param tracer records the records that belong to a trace
+   * @param node this node's name, which rules can refer to
+   * @param tracer records a span for each traced record
    */
   public RecordMaker(String node, Tracer tracer, MemoryBudget budget) {
     this.budget = budget;
@@ -63,10 +63,10 @@ public final class RecordMaker {
   }
 
   /**
-   * Makes the record of an event.
+   * Builds an event's record.
    *
-   * @param time when it was published, in milliseconds since 1970
-   * @throws ExpressionException when the event lacks something that the rule needs
+   * @param time the publication time, in epoch milliseconds
+   * @throws ExpressionException if the event lacks a value that the rule needs
    */
   public ProducerRecord<byte[], byte[]> record(
       OutgoingRule rule, Outlet.Outgoing event, long time) {
@@ -96,7 +96,7 @@ public final class RecordMaker {
     }
   }
 
-  /** Returns a record with its place in a trace, if it has one. */
+  /** If there is a trace, records a producer span and adds its context to the headers. */
   public ProducerRecord<byte[], byte[]> traced(
       ProducerRecord<byte[], byte[]> made, @Nullable TraceContext trace) {
     if (trace != null) {
@@ -112,12 +112,12 @@ public final class RecordMaker {
   }
 
   /**
-   * Makes a record of whatever a template asks for.
+   * Builds a record from a template.
    *
-   * @param name by which the expressions of the template know the facts
-   * @param payload for the value, when the template has none
-   * @param time of the record, in milliseconds since 1970
-   * @throws ExpressionException when the facts lack something that the template needs
+   * @param name the variable under which expressions see the facts
+   * @param payload the value, if the template defines none
+   * @param time the record's timestamp, in epoch milliseconds
+   * @throws ExpressionException if the facts lack a value that the template needs
    */
   public ProducerRecord<byte[], byte[]> make(
       RecordTemplate template, String name, Map<String, ?> facts, Payload payload, long time) {
@@ -185,7 +185,7 @@ public final class RecordMaker {
     return codecs.computeIfAbsent(format, ValueCodec::new);
   }
 
-  /** Returns the arguments without a look into them. */
+  /** Wraps the arguments without decoding them. */
   private static Map<String, Object> arguments(Payload payload) {
     Map<String, Object> arguments = new LinkedHashMap<>();
     arguments.put(ARGS, EncodedValue.of(payload, Part.ARGS));

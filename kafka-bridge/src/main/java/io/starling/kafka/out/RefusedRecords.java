@@ -19,8 +19,8 @@ import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that Kafka has refused, and whose publishers cannot be told. They wait in a spool of
- * their own, so that they block no others, and are retried in rounds. A record that is refused
+ * Records that Kafka has refused after their publishers can no longer get an error. They wait in a
+ * separate spool, so that they block no others, and are retried in rounds. A record that is refused
  * again moves to the end of that spool.
  *
  * <p>Threads: safe for all. {@link #add} and {@link #admits} never wait.

@@ -28,59 +28,59 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands records to Kafka's producer, which repeats and orders what it has taken. It takes nothing
- * while no broker can be reached, lets this node in or answers, and while its buffer is full. All
- * that passes, and the record has to be tried again.
+ * Passes records to Kafka's producer, which retries and orders those it accepts. It accepts none
+ * while its buffer is full, or while no broker is reachable, accepts the login or responds. These
+ * conditions are transient, so the caller must retry.
  *
- * <p>A record fails, instead of holding up all others, when Kafka says that it has no such topic or
- * partition, or that this node may not write there. For a topic, that may pass as well when a
- * connection is new: brokers that have just started may not make topics yet, and users may get
- * their rights after their name. Only the records of this topic are early then.
+ * <p>A record fails, instead of blocking all others, if its topic or partition does not exist, or
+ * the node may not write to it. On a new connection, a topic error may be transient too: starting
+ * brokers may not create topics yet, and a new user's ACLs may come later. Only that topic's
+ * records then wait, as {@code EARLY}.
  *
- * <p>Threads: belongs to one thread.
+ * <p>Threads: confined to one thread.
  */
 final class Sender {
 
   private static final long MISSING_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** How long a connection is new. */
+  /** How long a connection counts as new. */
   private static final long STARTING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** For each topic that may come soon: the producer takes nothing else during an attempt. */
+  /** The retry delay per missing topic, because each attempt blocks all other records. */
   private static final long EARLY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** What has come of an attempt. */
+  /** The result of a send attempt. */
   enum Outcome {
-    /** The producer has the record, or its fate is told. */
+    /** The producer has accepted the record, or its fate has been reported. */
     DONE,
-    /** The producer takes nothing now; nothing is told of the record. */
+    /** The producer accepts nothing now. No fate is reported. */
     AWAY,
-    /** Kafka may take records for this topic soon; nothing is told of the record. */
+    /** The topic may become available soon. No fate is reported. */
     EARLY
   }
 
-  /** What becomes of a record that the producer has taken; told from any thread. */
+  /** The callbacks for a record's final outcome, called on any thread. */
   interface Fate {
 
-    /** Kafka has it. */
+    /** Kafka has acknowledged the record. */
     void arrived();
 
-    /** It never will. */
+    /** The record has failed permanently. */
     void failed(String reason);
 
     /** Kafka takes no records for its topic. The record can still wait, or fail. */
     void topicRefused(String reason);
 
-    /** The producer ends without it, and it is to go to the next one. */
+    /** The producer closed without sending the record, so the next one must send it. */
     void cameBack();
   }
 
   /**
-   * Where Kafka takes nothing: in the partitions of a topic that begin with this one.
+   * A cached refusal for a topic's partitions from {@code first} upward.
    *
-   * @param isEarly whether it may soon
+   * @param isEarly whether the topic may become available soon
    */
   private record Missing(int first, String reason, boolean isEarly, long until) {}
 
@@ -94,15 +94,15 @@ final class Sender {
   private @Nullable Producer<byte[], byte[]> latest;
   private long watched;
 
-  /** How many connections there have been, and since when there is no other. */
+  /** The number of connections opened so far. {@code connected} is when it last changed. */
   private double connections;
 
   private long connected;
 
   /**
-   * Makes one.
+   * Creates a sender.
    *
-   * @param broken is told of producers that throw something, and what
+   * @param broken receives each producer that throws, and its exception
    */
   Sender(LongSupplier nanoTime, BiConsumer<Producer<byte[], byte[]>, RuntimeException> broken) {
     this.nanoTime = nanoTime;
@@ -110,7 +110,7 @@ final class Sender {
     this.watched = nanoTime.getAsLong();
   }
 
-  /** Returns why the last record could not be handed over; null when it was. */
+  /** Returns why the producer refused the last record; null if it accepted it. */
   @Nullable Throwable cause() {
     return cause;
   }
@@ -120,9 +120,7 @@ final class Sender {
     return logins.failure();
   }
 
-  /**
-   * Looks how old the connection is. To be called all the time, also while there are no records.
-   */
+  /** Samples the producer's connection and login metrics. Call it regularly, even when idle. */
   void watch() {
     long now = nanoTime.getAsLong();
     if (latest != null && now - watched >= WATCH_NANOS) {
@@ -132,13 +130,12 @@ final class Sender {
     }
   }
 
-  /** Returns whether Kafka is not to be asked again yet for a topic that may come soon. */
+  /** Returns whether a topic that may become available soon is still in its retry delay. */
   boolean isEarly(String topic) {
     Missing known = missing.get(topic);
     return known != null && known.isEarly && known.until - nanoTime.getAsLong() > 0;
   }
 
-  /** Hands a record over. */
   Outcome send(Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> made, Fate fate) {
     latest = producer;
     watch();
@@ -148,7 +145,7 @@ final class Sender {
     } catch (KafkaException | IllegalStateException thrown) {
       broken.accept(producer, thrown);
       cause = thrown;
-    } catch (OutOfMemoryError full) { // It passes, like a full buffer.
+    } catch (OutOfMemoryError full) { // Transient, like a full buffer.
       cause = full;
     } catch (RuntimeException | Error unsound) {
       attempt.fail(unsound.toString());
@@ -192,7 +189,7 @@ final class Sender {
   }
 
   /**
-   * Returns what Kafka says that it has not; null when it has said nothing, or may have it soon.
+   * Returns the topic or partitions that Kafka refuses; null if the failure shows no such thing.
    */
   private @Nullable Missing missing(
       Producer<byte[], byte[]> producer, ProducerRecord<?, ?> made, Exception refusal, long now) {
@@ -213,7 +210,7 @@ final class Sender {
             now + MISSING_NANOS);
   }
 
-  /** A whole topic; null when no broker is there any more, whose answer may be another one. */
+  /** Refuses a whole topic; null if no broker is connected, because the answer may be stale. */
   private @Nullable Missing missing(Producer<?, ?> producer, String reason, long now) {
     Map<MetricName, ? extends Metric> metrics = producer.metrics();
     noteConnections(metrics, now);
@@ -247,8 +244,8 @@ final class Sender {
   }
 
   /**
-   * The producer tells at once, on this thread, what it does not even take. When it throws
-   * something, it may have taken the record all the same.
+   * The callback of one send. The producer reports an immediate refusal synchronously, on the
+   * sending thread. If it throws, it may still have accepted the record.
    */
   private static final class Attempt implements Callback {
     private final Fate fate;
@@ -287,20 +284,20 @@ final class Sender {
       }
     }
 
-    /** Ends the hand-over, and returns why the producer has not taken the record. */
+    /** Ends the synchronous phase, and returns the producer's refusal, if any. */
     @Nullable Exception end() {
       isUnderWay = false;
       return refused;
     }
 
-    /** The record never arrives, if nothing else is told yet. */
+    /** Reports a permanent failure, unless a fate has been reported. */
     void fail(String reason) {
       if (isDecided.compareAndSet(false, true)) {
         fate.failed(reason);
       }
     }
 
-    /** Tells nothing from now on; false when all is told. */
+    /** Suppresses later reports; false if a fate has been reported already. */
     boolean withdraw() {
       return isDecided.compareAndSet(false, true);
     }
@@ -312,7 +309,7 @@ final class Sender {
         || isOfProducer(refusal);
   }
 
-  /** Returns whether the producer is of no use, and the record is sound. */
+  /** Returns whether the failure is the producer's fault, not the record's. */
   private static boolean isOfProducer(Exception failure) {
     return !(failure instanceof ApiException)
         || failure instanceof AuthenticationException

@@ -5,12 +5,12 @@ import io.starling.router.port.Outlet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event that one rule takes to Kafka.
+ * An event that is queued for one rule.
  *
- * @param event with a payload that nobody needs to release
+ * @param event the event, with a heap payload that needs no release
  * @param memory its charge, shared with the event's other rules
- * @param time when it was published, in milliseconds since 1970
- * @param receipt null when no publisher waits
+ * @param time the publication time, in epoch milliseconds
+ * @param receipt null if no publisher waits
  */
 record Waiting(
     OutgoingRule rule,
@@ -19,7 +19,7 @@ record Waiting(
     long time,
     @Nullable KafkaReceipt receipt) {
 
-  /** About how much memory it takes. */
+  /** Returns the estimated memory use. */
   int bytes() {
     return EventMemory.PER_RULE + event.payload().size();
   }

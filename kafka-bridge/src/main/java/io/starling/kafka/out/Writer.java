@@ -26,7 +26,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes events to Kafka over one connection, in the order in which they came.
+ * Writes events to Kafka over one connection, in arrival order.
  *
  * <pre>
  *   Kafka is there:  queue ----------------> Handover -> Kafka's producer
@@ -43,10 +43,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Writer {
 
-  /** What may wait for the thread. */
+  /** The maximum size of the in-memory queue, in bytes. */
   private static final long QUEUE_MAX = 64 << 20;
 
-  /** What goes to the disk together, which is waited for once. */
+  /** The bytes that are spooled with one sync. */
   private static final long TOGETHER_BYTES = 1 << 20;
 
   private static final long REST_MILLIS = 200;
@@ -86,13 +86,13 @@ final class Writer {
   private final CountDownLatch closing = new CountDownLatch(1);
 
   /**
-   * Makes a writer and starts its threads.
+   * Creates a writer and starts its threads.
    *
    * @param producers returns the connection's producer
-   * @param records makes records, and belongs to this writer then
-   * @param traffic counts, by the ids of documents
-   * @param spool for what waits while Kafka is away, and belongs to this writer then
-   * @param dropsOldest whether a full spool loses its oldest events, and does not refuse new ones
+   * @param records builds the records; the writer takes ownership
+   * @param traffic the counters by document id
+   * @param spool holds events during outages; the writer takes ownership
+   * @param dropsOldest whether a full spool drops its oldest events instead of refusing new ones
    */
   Writer(
       Connection connection,
@@ -175,7 +175,7 @@ final class Writer {
     }
   }
 
-  /** Returns the memory of events that wait for the thread. */
+  /** Returns the size of the in-memory queue, in bytes. */
   long waitingBytes() {
     return bytes.get();
   }
@@ -232,7 +232,7 @@ final class Writer {
     }
   }
 
-  /** Writes some of what waits, and returns how many milliseconds to rest before the next time. */
+  /** Writes the next events, and returns the milliseconds to pause before the next step. */
   private long step() {
     if (!backlog.isEmpty()) {
       boolean isGiven = backlog.handOver(handover);
@@ -280,7 +280,7 @@ final class Writer {
     return next;
   }
 
-  /** Makes the record of an event; none when it is unsound, which does not end the thread. */
+  /** Builds an event's record. A failure drops the event instead of ending the thread. */
   private List<Made> make(Waiting waiting) {
     try {
       return List.of(
@@ -359,8 +359,8 @@ final class Writer {
   }
 
   /**
-   * Writes all unconfirmed events to disk, and returns whether they are there. While Kafka is only
-   * slow, it may still take them, so this neither fills the spool nor gives up an event.
+   * Spools all unconfirmed events, and returns whether that succeeded. A Kafka that is only slow
+   * may still accept them, so this neither fills the spool nor drops an event.
    */
   private synchronized boolean spoolAll() {
     if (closing.getCount() == 0
@@ -372,7 +372,7 @@ final class Writer {
     return isKept;
   }
 
-  /** Moves what waits in memory now to the disk, as far as that takes it. */
+  /** Moves the currently queued events to the spool, until a write fails. */
   private synchronized boolean keepQueue(BooleanSupplier keep) {
     int left = queue.size();
     boolean isKept = keep.getAsBoolean();
@@ -451,7 +451,7 @@ final class Writer {
     return traffic.apply(waiting.rule().document());
   }
 
-  /** Takes nothing any more, and hands over what it has. The connection is closed next. */
+  /** Stops accepting events, and spools the queue. The connection is closed next. */
   void end() {
     closing.countDown();
     wake();
@@ -473,7 +473,7 @@ final class Writer {
     }
   }
 
-  /** Keeps what Kafka did not take on disk for the next start. */
+  /** Spools the records that Kafka has not confirmed, for the next start. */
   synchronized void keepMissing() {
     backlog.close(handover);
     refused.close();

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writers of all connections. Events that a full spool may lose do not wait among those that it
- * may not, so a connection has up to two writers, each with a spool.
+ * The writers of all connections. A connection has one writer and spool for each full-spool policy
+ * in use, so that droppable events never share a spool with the others.
  *
  * <p>Threads: safe for all.
  */
@@ -50,14 +50,13 @@ public final class Writers implements BrokerBridge.Unsent {
   private volatile boolean isRefusing;
 
   /**
-   * Makes writers for all events that have waited since the last start; others are made when a rule
-   * needs them.
+   * Opens a writer for each spool left from an earlier run. Others open when a rule needs them.
    *
-   * @param node the name of this node, which rules can name
-   * @param connections by their names, as {@code clients}
-   * @param traffic counts, by the ids of documents
-   * @param directory for what waits on disk
-   * @param keys encrypt what waits there
+   * @param node this node's name, which rules can refer to
+   * @param connections the connections, with the same keys as {@code clients}
+   * @param traffic the counters by document id
+   * @param directory the parent folder of the spools
+   * @param keys the spools' encryption keys
    */
   public Writers(
       String node,
@@ -132,12 +131,12 @@ public final class Writers implements BrokerBridge.Unsent {
     return Objects.requireNonNull(clients.get(connection), connection);
   }
 
-  /** Prepares for the events of a rule, whose connection is there. */
+  /** Opens the writer for a rule, whose connection must exist. */
   void open(OutgoingRule rule) {
     open(kind(rule)).refused().readmit(rule.document());
   }
 
-  /** Returns the writer for the events of a rule that was prepared for. */
+  /** Returns a rule's writer, which must have been opened. */
   Writer of(OutgoingRule rule) {
     return Objects.requireNonNull(writers.get(kind(rule)), rule.client());
   }
@@ -150,7 +149,7 @@ public final class Writers implements BrokerBridge.Unsent {
         rule.client(), said != null ? said : usuallyDrops ? WhenFull.DROP_OLDEST : WhenFull.REFUSE);
   }
 
-  /** Returns the memory of events that wait for the threads of a connection. */
+  /** Returns the size of a connection's in-memory queues, in bytes. */
   public long waitingBytes(String connection) {
     return sum(connection, Writer::waitingBytes);
   }
@@ -227,8 +226,8 @@ public final class Writers implements BrokerBridge.Unsent {
   }
 
   /**
-   * Ends with the connections. What Kafka does not have by the deadline waits for the next start. A
-   * producer ignores its own time limit while it waits for a broker's first answer.
+   * Closes the writers and connections. Events that are unconfirmed at the deadline are spooled. A
+   * producer ignores its own time limit while it waits for a broker's first response.
    */
   public void closeBy(long deadlineNanos) {
     StopSteps.start(writers.values(), Writer::end).await();

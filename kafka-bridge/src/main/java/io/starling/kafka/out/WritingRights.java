@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which topics of which connections the sessions of a realm may write to.
+ * The topics and connections that a realm's sessions may write to.
  *
- * @param documents all that are in force
- * @param connections of the node
+ * @param documents all active rule documents
+ * @param connections the node's connection names
  */
 public record WritingRights(
     Uri realm, Collection<RuleDocument> documents, Set<String> connections) {
@@ -24,8 +24,8 @@ public record WritingRights(
   /**
    * Chooses the connection for a record.
    *
-   * @param named the connection that the caller wants; null for the usual one
-   * @throws IllegalArgumentException when the realm may not write there
+   * @param named the connection that the caller has requested, or null
+   * @throws IllegalArgumentException if the realm may not write there
    */
   String connection(@Nullable Object topic, @Nullable Object named) {
     SortedSet<String> allowed = allowed(topic);
@@ -60,7 +60,7 @@ public record WritingRights(
     return allowed;
   }
 
-  /** Returns the usual connection, and those that rules use for the realm. */
+  /** Returns the default connection, and those that the realm's rules use. */
   private Set<String> ofRealm() {
     Set<String> used = new TreeSet<>(Set.of(usual()));
     for (RuleDocument document : documents) {
@@ -80,7 +80,7 @@ public record WritingRights(
     return used;
   }
 
-  /** Returns the only connection, or that which is called so. */
+  /** Returns the only connection's name, or else "default". */
   private String usual() {
     return connections.size() == 1 ? connections.iterator().next() : DEFAULT;
   }

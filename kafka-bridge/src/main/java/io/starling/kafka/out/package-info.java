@@ -1,5 +1,5 @@
 /**
- * Events on their way to Kafka.
+ * Writes events to Kafka.
  *
  * <pre>
  *   a loop of the router -> Outgoing: which rules want it -> Writer: a queue and a thread for each

@@ -7,17 +7,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that are answered over Kafka.
+ * A rule that forwards calls over Kafka.
  *
- * @param document the id of the document that has the rule
- * @param client the name of the connection
- * @param realm whose calls
- * @param match how procedures are compared with the pattern
- * @param pattern of procedures
- * @param request the record that asks
- * @param timeout after which a call fails
- * @param openMax how many calls may wait for their replies on a node
- * @param reply the record that answers
+ * @param document the id of the rule's document
+ * @param client the connection name
+ * @param realm the callers' realm
+ * @param match the match policy of the pattern
+ * @param pattern the procedure URI pattern
+ * @param request the template of the request record
+ * @param timeout the call timeout
+ * @param openMax the maximum number of open calls per node
+ * @param reply how replies are read
  */
 public record CallRule(
     String document,
@@ -31,19 +31,19 @@ public record CallRule(
     Reply reply) {
 
   /**
-   * A record that answers.
+   * The format of a reply record.
    *
-   * @param topic where the replies come
-   * @param id of the request, as the record has it
-   * @param error URI of an error; null, or nothing in the record, for a result
-   * @param content of the result or error
+   * @param topic the reply topic
+   * @param id extracts the correlation id
+   * @param error extracts the error URI; if null or without a value, the reply is a result
+   * @param content the payload of the result or error
    */
   public record Reply(String topic, Expression id, @Nullable Expression error, Content content) {
 
-    /** The header that requests have for their id, and replies usually as well. */
+    /** The correlation id header of requests, and by default of replies. */
     public static final String ID = "kafka_correlationId";
 
-    /** The header that tells where the reply is to go; Spring's listeners follow both. */
+    /** The header that names the reply topic. Spring's listeners honor both headers. */
     public static final String TOPIC = "kafka_replyTopic";
   }
 }

@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What records of Kafka have for sessions.
+ * How a Kafka record is converted to a WAMP payload.
  *
- * @param format of the values of records
- * @param args what they make arguments of; null for the value alone
- * @param kwargs what they make keyword arguments of; null for none
+ * @param format the encoding of record values
+ * @param args computes the arguments; if both expressions are null, the value is the only argument
+ * @param kwargs computes the keyword arguments; null for none
  */
 public record Content(Format format, @Nullable Expression args, @Nullable Expression kwargs) {
 
-  /** How values of records are read. */
+  /** The encoding of record values. */
   public enum Format {
     JSON,
     MSGPACK,
@@ -22,7 +22,7 @@ public record Content(Format format, @Nullable Expression args, @Nullable Expres
     BINARY
   }
 
-  /** Returns whether the arguments may depend on what stands at a path of the context. */
+  /** Returns whether the expressions may read a path of the context. */
   public boolean needs(List<String> path) {
     return (args != null && args.needs(path)) || (kwargs != null && kwargs.needs(path));
   }

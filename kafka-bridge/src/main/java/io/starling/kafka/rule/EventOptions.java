@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of the events that records become.
+ * The publish options of the events created from records.
  *
- * @param retain whether an event is retained; null if the rule does not say
- * @param lists the rule's receiver lists, by the names of their options
+ * @param retain whether an event is retained; null if unset
+ * @param lists the rule's receiver lists, by option name
  */
 public record EventOptions(@Nullable Expression retain, Map<String, Expression> lists) {
 
-  /** Returns all that a rule has. */
+  /** Returns the expressions of all options that are set. */
   public List<Expression> all() {
     return Stream.concat(Stream.ofNullable(retain), lists.values().stream()).toList();
   }

@@ -7,19 +7,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that become events.
+ * A rule that publishes Kafka records as events.
  *
- * @param document the id of the document that has the rule
- * @param client the name of the connection
- * @param topics of Kafka
+ * @param document the id of the rule's document
+ * @param client the connection name
+ * @param topics the Kafka topics
  * @param group the consumer group, which all nodes share
- * @param start where a group begins that has read nothing yet
- * @param realm whose subscribers get the events
- * @param topic of the events
- * @param content of the events
- * @param options of the events
+ * @param start where a group without offsets starts
+ * @param realm the events' realm
+ * @param topic the events' topic
+ * @param content the events' payload
+ * @param options the events' publish options
  * @param patience how long reading waits for a slow subscriber
- * @param deadLetters where records go that make no event; null drops them
+ * @param deadLetters the topic for records that cannot be published; null drops them
  */
 public record IncomingRule(
     String document,

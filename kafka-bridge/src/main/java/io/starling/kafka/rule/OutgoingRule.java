@@ -7,17 +7,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events that go to Kafka.
+ * A rule that writes events to Kafka.
  *
- * @param document the id of the document that has the rule
- * @param client the name of the connection
- * @param realm whose events
- * @param match how topics are compared with the pattern
- * @param pattern of topics
- * @param made the record that is made of an event
- * @param isConfirmed whether publishers wait for Kafka itself, and the spool is not enough
- * @param patience after which they are told that it takes longer
- * @param whenFull what happens when the spool is full; null for what the connection says
+ * @param document the id of the rule's document
+ * @param client the connection name
+ * @param realm the events' realm
+ * @param match the match policy of the pattern
+ * @param pattern the topic URI pattern
+ * @param made the template of an event's record
+ * @param isConfirmed whether publishers wait for Kafka's acknowledgement, not just for the spool
+ * @param patience how long they wait before the event is reported as deferred
+ * @param whenFull the policy for a full spool; null uses the connection's
  * @param ignoresReceiverLists whether it also writes the events that are addressed to others
  */
 public record OutgoingRule(
@@ -39,7 +39,7 @@ public record OutgoingRule(
     return ignoresReceiverLists || receivers.include(0, ROLE + "." + document, ROLE);
   }
 
-  /** What happens to events when a full spool has no room for them. */
+  /** The policy for a full spool. */
   public enum WhenFull {
     REFUSE,
     DROP_OLDEST

@@ -5,10 +5,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the sessions of a realm may write by procedure.
+ * Permits a realm's sessions to write to topics with {@code kafka.produce}.
  *
- * @param client the name of the connection; null for those that the realm uses anyway
- * @param realm whose sessions
- * @param topics of Kafka
+ * @param client the connection name; null for the default and the realm's other rules' connections
+ * @param realm the callers' realm
+ * @param topics the Kafka topics
  */
 public record ProducerRule(@Nullable String client, Uri realm, Set<String> topics) {}

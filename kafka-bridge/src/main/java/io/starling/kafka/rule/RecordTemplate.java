@@ -6,14 +6,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a record for Kafka is made of.
+ * The expressions that build a Kafka record.
  *
- * @param topic of Kafka
- * @param key of the record; null for none
- * @param value of the record; null for the arguments as they are
- * @param headers of the record, by name
- * @param partition where to; null lets Kafka choose by the key
- * @param format of the value
+ * @param topic the Kafka topic
+ * @param key null for no key
+ * @param value null for the unchanged arguments
+ * @param headers the headers by name
+ * @param partition null lets Kafka choose by the key
+ * @param format the value's encoding
  */
 public record RecordTemplate(
     Expression topic,

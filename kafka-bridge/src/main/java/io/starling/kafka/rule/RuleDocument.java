@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A document with rules.
+ * A parsed rule document.
  *
- * @param document as it was loaded
- * @param outgoing what goes to Kafka
- * @param incoming what comes from there
- * @param calls what is answered over Kafka
- * @param producers who may write by procedure
+ * @param document the document as it was loaded
+ * @param outgoing the rules that write events
+ * @param incoming the rules that publish records
+ * @param calls the rules that forward calls
+ * @param producers the permissions for {@code kafka.produce}
  */
 public record RuleDocument(
     String id,
@@ -38,7 +38,7 @@ public record RuleDocument(
         .toList();
   }
 
-  /** Returns only the rules of some realms. */
+  /** Returns a copy with only the rules of the matching realms. */
   public RuleDocument forRealms(Predicate<Uri> realms) {
     return new RuleDocument(
         id,

@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 public final class RuleReader {
 
   /**
-   * What the node has that rules depend on.
+   * The node state that rules are checked against.
    *
-   * @param hasRealm whether there is a realm
-   * @param clients the names of connections
-   * @param topics names for topics of Kafka
+   * @param hasRealm whether a realm exists
+   * @param clients the connection names
+   * @param topics the aliases of Kafka topics
    */
   public record Surroundings(
       Predicate<Uri> hasRealm, Set<String> clients, Map<String, String> topics) {}
@@ -76,7 +76,7 @@ public final class RuleReader {
   private final MemoryLimit memory = MemoryLimit.ofDocument(null);
   private String id = "";
 
-  /** Makes a reader of one document. */
+  /** Creates a reader for a single document. */
   public RuleReader(Surroundings surroundings, Findings findings) {
     this.surroundings = surroundings;
     this.findings = findings;
@@ -98,7 +98,7 @@ public final class RuleReader {
         .read(document);
   }
 
-  /** Reads a document; null when it has faults. */
+  /** Parses a document, or returns null if it has errors. */
   public @Nullable RuleDocument read(@Nullable Object value) {
     Location top = new DocumentBinder(findings).locate(value);
     RuleKeys keys =
@@ -244,9 +244,9 @@ public final class RuleReader {
   }
 
   /**
-   * Compiles expressions.
+   * Returns an expression compiler.
    *
-   * @param outside what paths begin with, and the names that may follow
+   * @param outside the allowed roots of paths, each with its allowed fields
    */
   private Compiler compiler(Map<String, Set<String>> outside) {
     Map<String, Definition> topics = new LinkedHashMap<>();

@@ -1,6 +1,6 @@
 /**
- * The rules of the bridge: documents in the format of Bondy's broker bridge, which has grown a way
- * back.
+ * The bridge's rule documents. They use the format of Bondy's broker bridge, extended for reading
+ * from Kafka.
  *
  * <p>Start here: {@link io.starling.kafka.rule.RuleReader} checks a document, {@link
  * io.starling.kafka.rule.Rules} keeps those that are in force.

@@ -15,11 +15,11 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file {@code NUMBER.spool}: a series of entries, each after its length and checksum. It is only
- * read. Its entries come before the journal's, so converting it would mean copying the whole spool,
- * on a disk that may be full.
+ * A read-only file {@code NUMBER.spool}, whose entries are prefixed with length and checksum. They
+ * precede the journal's entries, so converting the file would mean copying the whole spool, on a
+ * disk that may be full.
  *
- * <p>Threads: one at a time, but for {@link #confirm}.
+ * <p>Threads: one at a time, except for {@link #confirm}.
  */
 final class FlatFile {
 
@@ -104,7 +104,7 @@ final class FlatFile {
     unconfirmed.decrementAndGet();
   }
 
-  /** Returns whether nobody needs the file any more. */
+  /** Returns whether all entries are read and confirmed. */
   boolean isDone() {
     return isRead() && unconfirmed.get() == 0;
   }

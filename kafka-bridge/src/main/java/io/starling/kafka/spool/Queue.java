@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A journal that is read once. Its file {@code place} tells the next start what has arrived.
+ * A journal that is read once. Its file {@code place} saves the confirmed position on close.
  *
  * <pre>
  *   arrived | under way | read ahead | to be read
  *           ^ needed                 ^ reader
  * </pre>
  *
- * <p>Threads: one at a time, but for {@link #confirm}.
+ * <p>Threads: one at a time, except for {@link #confirm}.
  */
 final class Queue implements AutoCloseable {
 
@@ -47,18 +47,18 @@ final class Queue implements AutoCloseable {
   private JournalReader reader;
   private final Deque<Entry> ahead = new ArrayDeque<>();
 
-  /** The numbers of what was read and has not arrived. */
+  /** The numbers of the entries that are read but not confirmed. */
   private final NavigableSet<Long> underWay = new ConcurrentSkipListSet<>();
 
   private Queue(Disk disk, Journal journal, long needed) {
     this.disk = disk;
     this.journal = journal;
     this.unread = new UnreadCounts(journal);
-    long end = journal.last() + 1; // Less than what was needed when damage was cut off.
+    long end = journal.last() + 1; // Below needed if recovery cut off a damaged tail.
     this.reader = journal.read(Math.max(journal.first(), Math.min(needed, end)));
   }
 
-  /** Opens a queue, or makes one; the disk belongs to it then. */
+  /** Opens or creates a queue, which takes ownership of the disk. */
   static Queue open(Disk disk, JournalSettings settings) throws IOException {
     Journal journal = Journal.open(disk, settings);
     try {
@@ -69,7 +69,7 @@ final class Queue implements AutoCloseable {
     }
   }
 
-  /** Reads the place and removes it: it does not hold for what happens from now on. */
+  /** Reads the saved position and deletes its file, which would become stale. */
   private static long takePlace(Disk disk) throws IOException {
     ByteBuffer place = ByteBuffer.allocate(Long.BYTES);
     try (DiskFile file = disk.open(PLACE)) {
@@ -93,7 +93,7 @@ final class Queue implements AutoCloseable {
     disk.syncDirectory();
   }
 
-  /** Returns whether it must be opened again, since it does not know what is on disk. */
+  /** Returns whether it must be reopened, because the state on disk is unknown. */
   boolean hasFailed() {
     return journal.failure() != null;
   }
@@ -102,7 +102,7 @@ final class Queue implements AutoCloseable {
     return journal.first() > journal.last() ? 0 : journal.bytes();
   }
 
-  /** Returns the number of entries that have not arrived. */
+  /** Returns the number of unconfirmed entries. */
   long size() {
     return journal.last() - toBeRead() + 1 + underWay.size();
   }
@@ -121,7 +121,7 @@ final class Queue implements AutoCloseable {
     return ahead.isEmpty() && reader.number() > journal.last();
   }
 
-  /** Adds entries, which are on disk then: all of them or none. */
+  /** Appends entries durably and atomically. */
   void append(List<byte[]> entries) throws IOException {
     long id = journal.last();
     long time = System.currentTimeMillis();
@@ -132,9 +132,9 @@ final class Queue implements AutoCloseable {
     journal.append(made);
   }
 
-  /** Adds entries that are under way already, when all others were read. */
+  /** Appends entries that are already in flight. All earlier entries must have been read. */
   List<Entry> appendRead(List<byte[]> entries) throws IOException {
-    if (!isRead()) { // It was opened again, and has what had not arrived.
+    if (!isRead()) { // It was reopened, and has unconfirmed entries.
       throw new IOException("the spool has older events that must be sent first");
     }
     long number = reader.number();
@@ -181,7 +181,7 @@ final class Queue implements AutoCloseable {
     }
   }
 
-  /** Says that an entry is where it was to go. */
+  /** Marks an entry as delivered. */
   void confirm(Entry entry) {
     underWay.remove(entry.number);
   }
@@ -199,20 +199,20 @@ final class Queue implements AutoCloseable {
     return ahead.isEmpty() ? reader.number() : ahead.getFirst().number;
   }
 
-  /** Returns the number of the first entry that has not arrived. */
+  /** Returns the number of the first unconfirmed entry. */
   private long needed() {
     long toBeRead = toBeRead();
     Long first = underWay.ceiling(0L);
     return first == null ? toBeRead : Math.min(first, toBeRead);
   }
 
-  /** Removes what has arrived. */
+  /** Trims the journal up to the first unconfirmed entry. */
   void tidy() throws IOException {
     journal.trimTo(needed());
   }
 
   /**
-   * Removes the oldest entries, if there are more than the settings of the journal allow.
+   * Drops the oldest entries if the journal exceeds its size limit.
    *
    * @return how many of them were never read, by document
    */
@@ -235,7 +235,7 @@ final class Queue implements AutoCloseable {
     return dropped;
   }
 
-  /** Closes the files, which stay. */
+  /** Saves the position, and closes the files. */
   @Override
   public void close() throws IOException {
     try (disk;

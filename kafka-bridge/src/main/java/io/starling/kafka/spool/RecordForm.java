@@ -11,9 +11,9 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records as they lie in a spool.
+ * A Kafka record and its serialized form in the spool.
  *
- * @param document the id of the document whose rule made it
+ * @param document the id of the document whose rule created it
  * @param made the record
  */
 public record RecordForm(String document, ProducerRecord<byte[], byte[]> made) {
@@ -23,7 +23,7 @@ public record RecordForm(String document, ProducerRecord<byte[], byte[]> made) {
 
   private static final int NOTHING = -1;
 
-  /** Returns the bytes of a record. */
+  /** Serializes the record. */
   public byte[] write() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -61,7 +61,7 @@ public record RecordForm(String document, ProducerRecord<byte[], byte[]> made) {
     }
   }
 
-  /** Returns the record that {@link #write} has written. */
+  /** Deserializes the output of {@link #write}. */
   public static RecordForm read(byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       String document = in.readUTF();

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue on disk. What was read stays until it is confirmed: so after a crash some entries are
- * read again, and none is missing.
+ * A durable queue with at-least-once delivery. An entry stays until it is confirmed, so a crash can
+ * repeat entries but loses none.
  *
  * <p>Any {@link FlatFile}s are read before the journal, and then removed.
  *
@@ -33,16 +33,13 @@ public final class Spool implements AutoCloseable {
   private static final long SEGMENT_MAX = 4 << 20;
   private static final Duration FOR_EVER = Duration.ofDays(100_000);
 
-  /** An entry that was read; {@link #confirm} says that it has arrived. */
+  /** An entry that was read, to be passed to {@link #confirm} after delivery. */
   public static final class Entry {
     private final @Nullable FlatFile file;
     final long number;
     private final byte[] bytes;
 
-    /**
-     * @param file null for one of the journal
-     * @param number in the journal
-     */
+    /** Creates an entry of a flat file, or of the journal if {@code file} is null. */
     Entry(@Nullable FlatFile file, long number, byte[] bytes) {
       this.file = file;
       this.number = number;
@@ -54,7 +51,6 @@ public final class Spool implements AutoCloseable {
       return number;
     }
 
-    /** Returns what was added. */
     public byte[] bytes() {
       return bytes;
     }
@@ -68,7 +64,7 @@ public final class Spool implements AutoCloseable {
   private final JournalSettings settings;
   private final Deque<FlatFile> flatFiles;
 
-  /** Null until something waits. */
+  /** Null until the spool has an entry. */
   private volatile @Nullable Queue queue;
 
   private Spool(Path directory, Path home, long bytesMax, JournalKeys keys) throws IOException {
@@ -85,10 +81,10 @@ public final class Spool implements AutoCloseable {
   }
 
   /**
-   * Opens a spool with what it has.
+   * Opens or creates a spool.
    *
    * @param bytesMax the size at which it is full
-   * @param keys encrypt it
+   * @param keys the encryption keys
    */
   public static Spool open(Path directory, long bytesMax, JournalKeys keys) throws IOException {
     return new Spool(Files.createDirectories(directory), directory, bytesMax, keys);
@@ -101,16 +97,16 @@ public final class Spool implements AutoCloseable {
     return new Spool(directory.resolve(name), directory, settings.bytes(), settings.keys());
   }
 
-  /** Returns whether a folder has a spool, of which something may wait. */
+  /** Returns whether a folder contains spool files, which may have entries. */
   public static boolean isThere(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files.anyMatch(Files::isRegularFile);
-    } catch (IOException _) { // When something is wrong with it, whoever opens it is told.
+    } catch (IOException _) { // Opening the spool will report the error.
       return Files.exists(directory);
     }
   }
 
-  /** Returns the queue, which is opened when it is first needed, or when it has failed. */
+  /** Returns the queue. Opens it on first use, and reopens it after a failure. */
   private Queue queue() throws IOException {
     Queue present = queue;
     if (present != null && !present.hasFailed()) {
@@ -120,7 +116,7 @@ public final class Spool implements AutoCloseable {
       queue = null;
       present.close();
     }
-    if (!Files.isDirectory(home)) { // Its disk is not there, and would hide what is written.
+    if (!Files.isDirectory(home)) { // Its volume is missing, and mounting would hide new files.
       throw new NoSuchFileException(home.toString());
     }
     Disk disk = FileDisk.open(directory);
@@ -158,7 +154,7 @@ public final class Spool implements AutoCloseable {
     return queue == null ? List.of() : queue.peek(from);
   }
 
-  /** Returns the size of its files; 0 when nothing waits. */
+  /** Returns the size of its files; 0 if it has no entries. */
   public synchronized long bytes() {
     return flatFiles.stream().mapToLong(FlatFile::bytes).sum()
         + (queue == null ? 0 : queue.bytes());
@@ -179,26 +175,25 @@ public final class Spool implements AutoCloseable {
     }
   }
 
-  /** Returns whether no more is to be added. */
   public boolean isFull() {
     return !hasRoomFor(0);
   }
 
-  /** Returns whether it would not be full with so many more bytes. */
+  /** Returns whether it stays below its size limit with {@code more} bytes. */
   public boolean hasRoomFor(long more) {
     return bytes() + more < settings.bytes();
   }
 
-  /** Adds entries behind all others. When it returns, they are on disk; when it throws, none is. */
+  /** Appends entries. If it returns, all are on disk; if it throws, none is. */
   public synchronized void append(List<byte[]> entries) throws IOException {
     queue().append(entries);
   }
 
   /**
-   * Adds entries that are on their way already, when all others were read: they come before what is
-   * added next.
+   * Appends entries that are already in flight, so that they precede later ones. All earlier
+   * entries must have been read.
    *
-   * @return what to confirm
+   * @return the entries to confirm
    */
   public synchronized List<Entry> appendRead(List<byte[]> entries) throws IOException {
     return queue().appendRead(entries);
@@ -219,7 +214,7 @@ public final class Spool implements AutoCloseable {
     return queue == null ? null : queue.next(damaged);
   }
 
-  /** Says that an entry is where it was to go. */
+  /** Marks an entry as delivered. */
   public void confirm(Entry entry) {
     Queue there = queue;
     if (entry.file != null) {
@@ -229,7 +224,7 @@ public final class Spool implements AutoCloseable {
     }
   }
 
-  /** Removes the files that nobody needs any more. */
+  /** Deletes the files whose entries are all confirmed. */
   public synchronized void tidy() throws IOException {
     while (!flatFiles.isEmpty() && flatFiles.getFirst().isDone()) {
       flatFiles.removeFirst().delete();
@@ -259,12 +254,12 @@ public final class Spool implements AutoCloseable {
     return lost;
   }
 
-  /** Returns whether an entry that was read is still there. */
+  /** Returns whether an entry that was read has not been dropped since. */
   public synchronized boolean has(Entry entry) {
     return entry.file != null ? flatFiles.contains(entry.file) : queue != null && queue.has(entry);
   }
 
-  /** Closes the files, which stay. */
+  /** Closes the files without deleting them. */
   @Override
   public synchronized void close() throws IOException {
     for (FlatFile file : flatFiles) {

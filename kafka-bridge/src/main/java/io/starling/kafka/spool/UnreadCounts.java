@@ -21,10 +21,10 @@ final class UnreadCounts {
 
   private static final long BLOCK_BYTES = 1 << 20;
 
-  /** One call holds up the spool only for so many new blocks. */
+  /** Limits how long one call blocks the spool. */
   private static final int BLOCKS_PER_CALL = 32;
 
-  /** The records from {@code first} until before {@code end}. */
+  /** The records from {@code first} to {@code end}, exclusive. */
   private record Block(long first, long end, long bytes, Map<String, Long> counts) {}
 
   private final Journal journal;

@@ -1,5 +1,5 @@
 /**
- * Records that wait on disk while Kafka is away.
+ * The disk queue for records while Kafka is unreachable.
  *
  * <p>Start here: {@link io.starling.kafka.spool.Spool}.
  */
