@@ -46,7 +46,7 @@ public final class Assignments<K, C> {
   /** How long an owner waits for a release. A node with a full disk cannot save one. */
   public static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Nothing announces that the {@link Fence} has opened. */
+  /** The {@link Fence} does not signal that it has opened. */
   private static final Duration FENCE_POLL = Duration.ofMillis(200);
 
   private final String self;

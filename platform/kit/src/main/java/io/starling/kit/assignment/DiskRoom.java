@@ -1,8 +1,8 @@
 package io.starling.kit.assignment;
 
 /**
- * Decides whether a node's disk has room for the work of an owner. A disk that has fallen below its
- * reserve needs a quarter more to count again, so that no work moves back and forth.
+ * Decides whether a node has enough disk space to own jobs. A disk that has fallen below its
+ * reserve needs 125% of it to qualify again, so that jobs do not move back and forth.
  *
  * <p>Threads: one at a time.
  */

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Fence {
 
-  /** How long a lost link is expected back. */
+  /** How long to wait for a lost link to return. */
   static final Duration LINK_PATIENCE = Duration.ofSeconds(5);
 
   /** Ends every wait, so that a node that stalls repeatedly still gets work done. */
@@ -57,7 +57,7 @@ public final class Fence {
   /**
    * Creates an open fence.
    *
-   * @param silence half of the time after which other nodes give this one up
+   * @param silence half of the time after which other nodes declare this one down
    * @param wallClock reveals a suspended machine, whose monotonic clock can stand still
    */
   public Fence(Duration silence, LongSupplier nanoTime, InstantSource wallClock) {

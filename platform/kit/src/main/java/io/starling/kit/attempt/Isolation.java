@@ -43,13 +43,12 @@ public final class Isolation<J> {
   private long quietUntil = NEVER;
   private int running;
 
-  /** Ordinary jobs get their time between two prime suspects. */
+  /** Leaves time for ordinary jobs between two prime suspects. */
   private long nextPrimeAt = NEVER;
 
   /** The job that has started last, if no other job was running then. */
   private @Nullable J alone;
 
-  /** Creates one without jobs. */
   public Isolation() {}
 
   // ---------------------------------------------------------------------------- waiting
@@ -68,7 +67,7 @@ public final class Isolation<J> {
     return millisToNextSuspect(nowMillis) == 0 ? waiting.firstEntry().getValue().getFirst() : null;
   }
 
-  /** Returns the wait for a {@link #nextSuspect}; {@link Long#MAX_VALUE} if time brings none. */
+  /** Returns the wait for a {@link #nextSuspect}; {@link Long#MAX_VALUE} if waiting cannot help. */
   public long millisToNextSuspect(long nowMillis) {
     if (waiting.isEmpty() || !hasRoomFor(waiting.firstKey())) {
       return Long.MAX_VALUE;

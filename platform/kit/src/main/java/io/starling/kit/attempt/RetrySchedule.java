@@ -24,7 +24,7 @@ public record RetrySchedule(Backoff backoff) {
 
   private static final Duration DELAY_MIN = Duration.ofMillis(10);
 
-  /** The keys of growing delays. */
+  /** The keys of exponential backoff. */
   public record Exponential(
       @Key(fallback = "200ms", min = "10ms", max = "30d", doc = "The first delay.")
           Duration initial,
@@ -94,7 +94,7 @@ public record RetrySchedule(Backoff backoff) {
     return delay;
   }
 
-  /** Returns the setting as a document has it. */
+  /** Returns the setting in document form. */
   public Object write() {
     return switch (backoff) {
       case Backoff.Listed(List<Duration> delays) -> delays.stream().map(TextForm::format).toList();

@@ -19,7 +19,7 @@ import java.util.function.ToLongFunction;
 public record DataReport(
     List<Row> subjects, Set<String> answered, Map<String, String> unknown, List<String> missing) {
 
-  /** The report of no node. */
+  /** A report without nodes. */
   public static final DataReport EMPTY = new DataReport(List.of(), Set.of(), Map.of(), List.of());
 
   /**

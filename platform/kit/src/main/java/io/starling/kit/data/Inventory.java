@@ -26,7 +26,7 @@ public final class Inventory {
   private static final class Combined {
     final Map<Long, List<Placed>> sequences = new HashMap<>();
 
-    /** The lowest that any node wants, since no repair reaches more while their settings differ. */
+    /** The minimum over all nodes, because repair cannot exceed it while their settings differ. */
     int copies = Integer.MAX_VALUE;
 
     boolean isSpread;

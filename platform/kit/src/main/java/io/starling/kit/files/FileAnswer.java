@@ -20,18 +20,18 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a request for a file.
+ * The response to a file request.
  *
- * @param part of the file that is sent, which may be nothing
+ * @param part the byte range to send; can be empty
  */
 record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part) {
 
-  /** What is read at once. More is sent in pieces, as fast as the client takes them. */
+  /** The chunk size. Larger files are streamed at the client's pace. */
   private static final int PIECE = 128 << 10;
 
   private static final FileRange NOTHING = new FileRange(0, 0);
 
-  /** Decides what a request gets of a file. */
+  /** Chooses the status, headers and range. */
   static FileAnswer of(Path file, OpenFile opened, HttpExchange exchange) {
     HttpHeaders asked = exchange.headers();
     long size = opened.attributes().size();
@@ -80,9 +80,9 @@ record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part
   }
 
   /**
-   * Sends it, and returns when all has left or the client is gone.
+   * Sends the response, and blocks until it is written or the client disconnects.
    *
-   * @throws IOException when the file cannot be read, and nothing was sent
+   * @throws IOException if the file cannot be read, and nothing was sent
    */
   void send(OpenFile opened, HttpExchange exchange, ReadTurn turn) throws IOException {
     boolean compresses = headers.contains(HttpHeaderNames.CONTENT_ENCODING);
@@ -123,7 +123,7 @@ record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part
       FileRange piece = new FileRange(at, Math.min(PIECE, end - at));
       CompletableFuture<Boolean> sent =
           exchange.writeCharged(Unpooled.wrappedBuffer(encoder.apply(read(opened, piece))));
-      turn.pass(); // A slow client must not keep it.
+      turn.pass(); // A slow client must not hold the turn.
       if (!sent.join()) {
         return false;
       }

@@ -19,7 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the files of a directory, and nothing that is hidden or outside of it, links included.
+ * Serves a directory's files. Hidden files and files outside it are never served, even through a
+ * symbolic link.
  *
  * <p>Threads: safe for all.
  */
@@ -36,7 +37,7 @@ public final class FileDirectory {
    * Serves a directory.
    *
    * @param privateFiles files and folders that are treated as hidden; a reload can add to them
-   * @throws IOException when the directory is not there
+   * @throws IOException if the directory does not exist
    */
   public FileDirectory(FilesSettings settings, List<Path> privateFiles) throws IOException {
     this.privateFiles = privateFiles;
@@ -45,7 +46,7 @@ public final class FileDirectory {
     this.directory = settings.directory().toRealPath();
   }
 
-  /** Adds it to the routes of a listener. */
+  /** Adds its route to a listener. */
   public HttpRoutes addTo(HttpRoutes routes) {
     return routes.addPrefix(HttpMethod.GET, path, this::handle);
   }
@@ -96,7 +97,7 @@ public final class FileDirectory {
     return real(file);
   }
 
-  /** Returns where a file is, once all links are followed. */
+  /** Resolves symbolic links, and refuses a target that must not be served. */
   private Path real(Path file) throws IOException {
     Path real = file.toRealPath();
     if (!real.startsWith(directory) || isHidden(directory.relativize(real)) || isPrivate(real)) {
@@ -121,7 +122,7 @@ public final class FileDirectory {
     return false;
   }
 
-  /** Volumes of Kubernetes have their files in folders with two dots, and links to them. */
+  /** Allows names that start with two dots, because Kubernetes volumes link into such folders. */
   private static boolean isHidden(Path inside) {
     for (Path name : inside) {
       if (name.toString().startsWith(".") && !name.toString().startsWith("..")) {

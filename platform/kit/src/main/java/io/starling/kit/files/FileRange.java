@@ -5,20 +5,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a file (RFC 9110, section 14).
+ * A byte range of a file (RFC 9110, section 14).
  *
- * @param length may be less than was asked for
+ * @param length may be less than requested
  */
 record FileRange(long from, long length) {
 
   private static final Pattern SINGLE = Pattern.compile("bytes=([0-9]{0,18})-([0-9]{0,18})");
 
   /**
-   * Reads the header {@code Range}. Several parts, and what is no range of octets, are not served:
-   * then the whole file is sent.
+   * Parses a {@code Range} header. Anything but a single byte range is ignored.
    *
    * @return null for the whole file
-   * @throws IllegalArgumentException when nothing of the file is in the range
+   * @throws IllegalArgumentException if the range is not satisfiable
    */
   static @Nullable FileRange of(@Nullable String header, long size) {
     Matcher range = SINGLE.matcher(header == null ? "" : header.strip());

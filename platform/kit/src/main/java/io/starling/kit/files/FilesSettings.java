@@ -20,7 +20,7 @@ public record FilesSettings(
                     + " `index.html`.")
         @Nullable String defaultFile) {
 
-  /** Refuses paths that no request has. */
+  /** Refuses paths that no request can match. */
   public FilesSettings {
     listeners = List.copyOf(listeners);
     if (!path.startsWith("/") || (path.endsWith("/") && !path.equals("/"))) {

@@ -20,11 +20,11 @@ import java.util.Set;
 record OpenFile(FileChannel channel, BasicFileAttributes attributes) implements Closeable {
 
   /**
-   * Opens a file by its real path, folder by folder. Whoever has put a link into that path since it
-   * was looked up does not get what the link leads to.
+   * Opens a file by its real path, one component at a time. A symbolic link that was put into the
+   * path since the lookup is not followed.
    *
-   * @param directory a real path, which the file is below
-   * @throws IOException when there is no such file, or it is something else, such as a pipe
+   * @param directory a real path that contains the file
+   * @throws IOException if the file is missing or is not a regular file
    */
   static OpenFile of(Path directory, Path file) throws IOException {
     try (DirectoryStream<Path> folder = Files.newDirectoryStream(directory)) {
@@ -50,7 +50,7 @@ record OpenFile(FileChannel channel, BasicFileAttributes attributes) implements 
         (FileChannel) folder.newByteChannel(name, Set.of(READ, NOFOLLOW_LINKS)), attributes);
   }
 
-  /** All systems that have {@code openat} give one. */
+  /** The cast succeeds on all systems with {@code openat}. */
   private static SecureDirectoryStream<Path> secure(DirectoryStream<Path> folder) {
     return (SecureDirectoryStream<Path>) folder;
   }

@@ -6,8 +6,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * A request's turn to read a file into memory. The bytes are charged only when the event loop
- * writes them, so a fixed number of turns bounds them until then.
+ * A request's permit to read a file into memory. The bytes are charged only when the event loop
+ * writes them, so a fixed number of permits bounds them until then.
  *
  * <p>Threads: belongs to the request's virtual thread.
  */
@@ -22,7 +22,7 @@ public final class ReadTurn {
     this.exchange = exchange;
   }
 
-  /** Answers a request on a virtual thread when its turn comes, unless its client has left. */
+  /** Handles a request on a virtual thread once it has a permit, unless its client has left. */
   public static void start(HttpExchange exchange, Consumer<ReadTurn> answer) {
     Thread.startVirtualThread(() -> new ReadTurn(exchange).run(answer));
   }
@@ -37,7 +37,7 @@ public final class ReadTurn {
     }
   }
 
-  /** Waits for the turn, and returns whether the client is still connected. */
+  /** Waits for a permit, and returns whether the client is still connected. */
   boolean take() {
     if (!isHeld) {
       TURNS.acquireUninterruptibly();
@@ -46,7 +46,7 @@ public final class ReadTurn {
     return exchange.isConnected();
   }
 
-  /** Ends the turn as soon as the event loop has what this thread has written. */
+  /** Releases the permit once the event loop has taken this thread's writes. */
   void pass() {
     if (isHeld) {
       isHeld = false;

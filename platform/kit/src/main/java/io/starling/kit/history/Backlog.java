@@ -220,7 +220,7 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
     @Override
     public void missed(long events) {}
 
-    /** The router tries again, until the search runs out of patience. */
+    /** The router retries until the search times out. */
     @Override
     public void waits(String reason) {}
   }

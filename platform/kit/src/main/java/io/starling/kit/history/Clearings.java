@@ -18,8 +18,8 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Where {@code history clear} has discarded unread events. To a reader, such a gap looks like
- * another cause.
+ * The positions up to which {@code history clear} has discarded unread events. A reader would
+ * attribute such a gap to another cause.
  *
  * <p>Threads: safe for all.
  */
@@ -32,7 +32,7 @@ public final class Clearings {
           "an operator forced 'starling history clear' before the events were read",
           "let consumers and bridges catch up before you clear their history");
 
-  /** A history, by the hash that positions have for it. */
+  /** A history, identified by the hash in its positions. */
   private record History(Uri realm, long hash) {}
 
   private final Map<History, Place> ends = new ConcurrentHashMap<>();

@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Whether an outgoing entry of a bridge or rule reads a durable history, and why. */
 public enum Durability {
-  /** The document says so, or has a setting that rules the other choice out. */
+  /** Set explicitly, or another setting rules out durability. */
   LIVE,
-  /** The document says so. */
+  /** Set explicitly. */
   DURABLE,
-  /** The document does not say, and {@link DurabilityDefaults} has not made the entry durable. */
+  /** Unset, and {@link DurabilityDefaults} has not made the entry durable. */
   LIVE_BY_DEFAULT,
-  /** The document does not say, and a durable history covers the entry. */
+  /** Unset, and a durable history covers the entry. */
   DURABLE_BY_DEFAULT;
 
   /**
@@ -44,7 +44,7 @@ public enum Durability {
     return this == DURABLE;
   }
 
-  /** Returns the durability under another default. What a document says stays. */
+  /** Applies another default. An explicit setting is kept. */
   public Durability withDefault(boolean isDurable) {
     if (!isDefault()) {
       return this;
@@ -53,8 +53,8 @@ public enum Durability {
   }
 
   /**
-   * Returns what sets the position of an entry apart from those of other entries for its topic. It
-   * is empty for the first entry, and for one that says {@code durable: true}.
+   * Returns the suffix that distinguishes an entry's position key from other entries for its topic.
+   * It is empty for the first entry, and for one with {@code durable: true}.
    */
   public static <E> String keySuffix(E entry, List<E> ofTopic, Function<E, Durability> durability) {
     if (!durability.apply(entry).isDefault()) {

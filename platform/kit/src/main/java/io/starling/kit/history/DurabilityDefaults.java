@@ -138,7 +138,7 @@ public final class DurabilityDefaults<T> {
         && DurableHistories.isDurable(realm, entry.match(), topic.text());
   }
 
-  /** Has the stored decisions checked. Call it when documents have changed. */
+  /** Schedules a review of the stored decisions. Call it when documents have changed. */
   public synchronized void reviewSoon() {
     isDue = true;
     if (isRunning && !hasThread && !documents.all().isEmpty()) {

@@ -19,7 +19,7 @@ public final class DurableHistories {
   private static final long LIVE_BYTES = 16 << 20;
   private static final Duration LIVE_TIME = Duration.ofMinutes(1);
 
-  // Nobody has planned disk space for a history that a feature adds by itself.
+  // Small, because no operator has planned disk space for a history that a feature adds.
   private static final long ADDED_BYTES = 64 << 20;
   private static final int ADDED_COPIES = 2;
 

@@ -58,7 +58,7 @@ public final class Peers implements NodeChannel.Listener {
     return listening.stream().filter(RemoteNode::isReachable).toList();
   }
 
-  /** Returns those of some nodes that are not peers. */
+  /** Returns the given nodes that are not peers. */
   public Set<String> missingOf(Set<String> names) {
     Set<String> missing = new HashSet<>(names);
     all().forEach(peer -> missing.remove(peer.name()));
@@ -81,7 +81,7 @@ public final class Peers implements NodeChannel.Listener {
     channel.send(to, queue, List.of(QUESTION, number, realm.text(), message));
   }
 
-  /** In the realm's own queue, a burst of events would outlast the patience of a client. */
+  /** A separate queue: in the realm's own, a burst of events would make clients time out. */
   private static Uri queueOf(Uri realm) {
     return Uri.of("starling.peers." + realm.text());
   }

@@ -214,7 +214,7 @@ public final class Losses implements AutoCloseable {
     return inDamagedFiles.apply(data);
   }
 
-  /** Blames lost disks for a day for the gaps in stored data whose holder is being removed. */
+  /** For one day, attributes to lost disks the gaps in data whose node is being removed. */
   public void markLostReplicas(Subject data, List<LostRange> gaps) {
     Instant end = clock.instant().plus(Duration.ofDays(1));
     String value =
@@ -292,8 +292,8 @@ public final class Losses implements AutoCloseable {
   }
 
   /**
-   * Has the next {@link #flush} run a task first. The task saves what a later count will need, and
-   * so precedes every position that is saved from now on.
+   * Queues a task for the start of the next {@link #flush}. The task saves what a later count will
+   * need, and so precedes every position that is saved from now on.
    */
   public void beforeNextFlush(Runnable save) {
     prerequisites.add(save);

@@ -23,19 +23,19 @@ public record Subject(Uri realm, String kind, String name) {
     return new Subject(realm, "history", history.uri().text() + policy);
   }
 
-  /** Returns the subject for what a deletion discards, so that a namesake inherits no losses. */
+  /** Returns the subject for a deletion's losses, so that a reused name inherits none. */
   public Subject afterDeletion() {
     return new Subject(realm, kind, "(deleted)");
   }
 
-  /** Returns it as in {@code consumer billing}. A part of a webhook is named after the webhook. */
+  /** Formats it as {@code consumer billing}. A part of a webhook is named after the webhook. */
   public String label() {
     WebhookName webhook =
         kind.equals("consumer") || kind.equals("connector") ? WebhookName.ofDocument(name) : null;
     return webhook == null ? kind + " " + name : webhook.toString();
   }
 
-  /** Returns it as in {@code consumer billing in com.shop}. */
+  /** Formats it as {@code consumer billing in com.shop}. */
   @Override
   public String toString() {
     return label() + " in " + realm;

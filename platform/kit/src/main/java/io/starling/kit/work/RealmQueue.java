@@ -11,8 +11,8 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which realm's task runs next. Realms take turns, each has a limited number of running
- * tasks, and each can fill half of the places that the other realms leave.
+ * Schedules tasks round-robin by realm. Each realm has a limited number of running tasks, and can
+ * fill half of the queue slots that the other realms leave.
  *
  * <p>Threads: one at a time.
  */
@@ -31,7 +31,7 @@ final class RealmQueue<T> {
     this.places = places;
   }
 
-  /** Adds a task, or returns false if its realm has no place left. A realm's first task has one. */
+  /** Adds a task, or returns false if its realm has no slot left. A first task always fits. */
   boolean offer(Uri realm, T task) {
     Queue<T> own = waiting.computeIfAbsent(realm, _ -> new ArrayDeque<>());
     if (!own.isEmpty() && own.size() >= (places - (size - own.size())) / 2) {

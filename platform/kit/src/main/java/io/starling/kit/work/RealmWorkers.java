@@ -46,9 +46,9 @@ public final class RealmWorkers {
           TimeLimit::threadNanos);
 
   /**
-   * Who a task is for.
+   * The requester of a task.
    *
-   * @param session the session that has asked for it, or 0
+   * @param session its session id, or 0
    */
   public record Client(Uri realm, long session) {}
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The processor time that one task may use. Elapsed time would fail honest work on a busy machine.
+ * The CPU time limit of one task. Wall-clock time would fail valid work on a busy machine.
  *
  * <p>Threads: confined to the task's thread.
  */
