@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bridge between realms and a message broker, which rules describe.
+ * A rule-driven bridge between realms and a message broker.
  *
  * <pre>{@code
  * BrokerBridge bridge = provider.open(surroundings);
@@ -30,17 +30,17 @@ import org.jspecify.annotations.Nullable;
  * bridge.start(router);
  * }</pre>
  *
- * <p>Threads: safe for all; the methods of administration may wait.
+ * <p>Threads: safe for all; the administration methods may block.
  */
 public interface BrokerBridge extends Feature {
 
-  /** Makes a bridge; found by {@link java.util.ServiceLoader}. */
+  /** Creates a bridge. Loaded with {@link java.util.ServiceLoader}. */
   interface Provider {
 
     /**
-     * Makes a bridge with the rules that are kept.
+     * Creates a bridge with the stored rules.
      *
-     * @throws IllegalArgumentException when its settings are wrong
+     * @throws IllegalArgumentException if its settings are invalid
      */
     BrokerBridge open(Surroundings surroundings);
 
@@ -65,8 +65,8 @@ public interface BrokerBridge extends Feature {
   /**
    * A connection to a broker.
    *
-   * @param properties of the broker's client library, among which are passwords
-   * @param spool what may wait on disk while the broker is away
+   * @param properties the client library's properties, which include passwords
+   * @param spool the settings of the disk queue for outages
    */
   record Client(Map<String, String> properties, SpoolSettings spool, Supplier<Identity> identity) {
 
@@ -82,18 +82,18 @@ public interface BrokerBridge extends Feature {
   }
 
   /**
-   * What a bridge works with.
+   * A bridge's dependencies.
    *
-   * @param node the name of the node
+   * @param node the node name
    * @param documents stores the rules
    * @param losses counts the messages that rules lose
-   * @param clients by the names of connections
-   * @param topics names that rules have for topics of the broker
+   * @param clients the connections by name
+   * @param topics the aliases that rules can use for the broker's topics
    * @param budget is charged with parsed payloads
    * @param messageSize the limit for a message, in bytes
-   * @param directory for what waits on disk
-   * @param keys encrypt what waits there
-   * @param tracer records what goes to and from the broker
+   * @param directory the parent folder of the spools
+   * @param keys the spools' encryption keys
+   * @param tracer traces the records sent and received
    */
   record Surroundings(
       String node,
@@ -113,7 +113,7 @@ public interface BrokerBridge extends Feature {
     /** Returns how many wait on disk, or for a broker that is unreachable. */
     long spooled();
 
-    /** Like {@link #spooled}, including those that are on their way. */
+    /** Like {@link #spooled}, including the events in flight. */
     long unconfirmed();
 
     /** Sets whether publications for the broker are refused. */
@@ -140,19 +140,19 @@ public interface BrokerBridge extends Feature {
    */
   default void setReplaceable(Set<String> readers) {}
 
-  /** Returns the documents with rules. */
+  /** Returns the rule documents. */
   DocumentStore<?> rules();
 
-  /** Tells what the rules would make of an event, and sends nothing. */
+  /** Returns the records that the rules would create for an event, and sends nothing. */
   List<Map<String, @Nullable Object>> test(Map<String, ?> event);
 
   /**
-   * Writes a record, and returns when the broker has it.
+   * Writes a record, and waits for the broker's acknowledgement.
    *
-   * @param realm who asks for it
-   * @return its topic, partition and offset
-   * @throws IllegalArgumentException when the realm may not write there, or the record is malformed
-   * @throws IllegalStateException when the broker does not take it
+   * @param realm the caller's realm
+   * @return the record's topic, partition and offset
+   * @throws IllegalArgumentException if the realm may not write there, or the record is malformed
+   * @throws IllegalStateException if the broker does not accept it
    */
   Map<String, Object> produce(Uri realm, Map<String, ?> written);
 }

@@ -37,7 +37,7 @@ public record KafkaClientSettings(
   private static final String SERVERS = "bootstrap.servers";
   private static final String PROTOCOL = "security.protocol";
 
-  /** Takes the settings that are missing from the properties. */
+  /** Reads the brokers and the login from the properties if they are not set. */
   public KafkaClientSettings {
     Map<String, String> shown = new TreeMap<>(properties);
     login = LoginProperties.extract(shown, login);
@@ -83,7 +83,7 @@ public record KafkaClientSettings(
     return advice;
   }
 
-  /** Returns the connection as the bridge takes it. */
+  /** Converts these settings to the bridge's form. */
   BrokerBridge.Client connection(Supplier<KafkaClientSettings> current) {
     return new BrokerBridge.Client(library(), spool, () -> current.get().identity());
   }

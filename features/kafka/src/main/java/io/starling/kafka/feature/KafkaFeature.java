@@ -65,12 +65,12 @@ public final class KafkaFeature implements Feature {
   private final Periodic diskChecks = new Periodic();
 
   /**
-   * Makes it.
+   * Opens the spools and the bridge.
    *
-   * @param tracer records what goes to and from Kafka
-   * @param library loads the bridge; called only when a connection is configured
-   * @throws FeatureException when a connection is configured, and the bridge is not installed or
-   *     cannot read what has waited on disk
+   * @param tracer traces the records sent and received
+   * @param library loads the bridge; called only if a connection is configured
+   * @throws FeatureException if a connection is configured, and the bridge is not installed or
+   *     cannot read its spools
    */
   public KafkaFeature(
       KafkaSettings settings,
@@ -189,9 +189,9 @@ public final class KafkaFeature implements Feature {
   }
 
   /**
-   * Loads the files of the configuration, and begins.
+   * Loads the files in {@code kafka.rules}, and starts the bridge.
    *
-   * @throws FeatureException when one cannot be read or has faults
+   * @throws FeatureException if a file is unreadable or invalid
    */
   @Override
   public void start(Router router) {

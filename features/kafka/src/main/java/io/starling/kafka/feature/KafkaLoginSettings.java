@@ -32,7 +32,7 @@ public record KafkaLoginSettings(
 
   private static final String TOKEN_LOGIN = "io.starling.kafka.link.TokenLogin";
 
-  /** The mechanisms of SASL. */
+  /** The SASL mechanisms. */
   public enum Mechanism {
     PLAIN("PLAIN", "plain.PlainLoginModule"),
     SCRAM_SHA_256("SCRAM-SHA-256", "scram.ScramLoginModule"),
@@ -48,7 +48,7 @@ public record KafkaLoginSettings(
     }
   }
 
-  /** Refuses what does not belong together. */
+  /** Checks that the OAuth keys match the mechanism. */
   public KafkaLoginSettings {
     if ((mechanism == Mechanism.OAUTHBEARER) != (tokenUrl != null)) {
       throw ConfigException.of(
@@ -72,7 +72,7 @@ public record KafkaLoginSettings(
     return library;
   }
 
-  /** Kafka's library hides this setting where it shows others. */
+  /** Builds {@code sasl.jaas.config}, which Kafka's library masks when it logs its settings. */
   private String module(String nameKey, String secretKey) {
     return "org.apache.kafka.common.security."
         + mechanism.module

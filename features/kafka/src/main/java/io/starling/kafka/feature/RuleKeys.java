@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of a document with Kafka rules, in the shape that Bondy has. */
+/** The keys of a Kafka rule document, in Bondy's format. */
 @DocumentKeys(
     sentAsText = "(subscriptions|calls)/action/(key|headers/[^/]+)",
     unknown = Unknown.WARNING,

@@ -15,7 +15,6 @@ public record RuleKind<T extends RuleKind.Rules>(Parser<T> parser) implements Do
   /** A parsed document. */
   public interface Rules {
 
-    /** Returns its id. */
     String id();
 
     /** Returns the document as it was loaded. */

@@ -43,7 +43,7 @@ final class SpoolData implements StoredData {
   private static final Duration NOTE_PAUSE = Duration.ofSeconds(2);
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** A hand-over fails after so many polls without progress. */
+  /** A hand-over fails after this many polls without progress. */
   private static final int STALLED_POLLS = 100;
 
   private static final LossCause DISK_LOST =
@@ -113,7 +113,7 @@ final class SpoolData implements StoredData {
   /** Closes the bridge, which spools what Kafka has not confirmed. */
   synchronized void close() {
     notes.close();
-    note(); // Closing can take seconds, in which this reaches the other nodes.
+    note(); // Closing can take seconds, which gives this note time to replicate.
     bridge.close();
     note();
     isNoting = false;
@@ -165,7 +165,7 @@ final class SpoolData implements StoredData {
     return new Subject(realms.masterRealm(), Subject.SPOOL, "for Kafka on " + holder);
   }
 
-  /** Lists no empty spool, or no member that is down could ever be removed without force. */
+  /** Omits empty spools. Otherwise, removing a member that is down would always need force. */
   @Override
   public List<Holding> holdings() {
     List<Holding> holdings = new ArrayList<>();
@@ -208,7 +208,7 @@ final class SpoolData implements StoredData {
     requireNoOrphans();
   }
 
-  /** Accepts events until the spools are empty, and refuses them only for the rest. */
+  /** Accepts events until the spools are empty, then refuses them while those in flight drain. */
   @Override
   public void handOver() throws IOException {
     Unsent unsent = bridge.unsent().orElse(null);

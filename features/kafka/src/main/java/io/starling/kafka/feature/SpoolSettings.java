@@ -4,9 +4,9 @@ import io.starling.settings.Key;
 import io.starling.settings.Schema;
 
 /**
- * What may wait on disk while a broker is away.
+ * The limits of the disk queue for broker outages.
  *
- * @param spoolSize bytes
+ * @param spoolSize in bytes
  */
 public record SpoolSettings(
     @Key(
@@ -26,11 +26,11 @@ public record SpoolSettings(
   /** The defaults. */
   public static final SpoolSettings DEFAULT = Schema.defaults(SpoolSettings.class);
 
-  /** What a full spool does. */
+  /** The policy for a full spool. */
   public enum Full {
-    /** It refuses publications. */
+    /** Refuses new publications. */
     REFUSE,
-    /** It loses the oldest events. */
+    /** Drops the oldest events. */
     DROP_OLDEST
   }
 }
