@@ -86,7 +86,6 @@ public final class Readiness {
   private @Nullable Facts facts;
   private BooleanSupplier isSuspended = () -> false;
 
-  /** Creates the state of a node that is starting. */
   public Readiness() {}
 
   /** Connects the machine to its inputs, before any listener opens. */

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All features of a node as one.
+ * The composite of all features of a node.
  *
  * <p>Threads: one thread adds features; the other methods are safe for all.
  */

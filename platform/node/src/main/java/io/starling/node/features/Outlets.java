@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several outlets as one. The publisher is answered when all have confirmed an event. If one has no
- * room for it, the publication is refused, though others may have taken it.
+ * A composite outlet. The publisher is answered when all outlets have confirmed an event. If one
+ * has no room for it, the publication is refused, though others may have accepted it.
  */
 final class Outlets implements Outlet {
 
@@ -22,7 +22,7 @@ final class Outlets implements Outlet {
     this.all = all;
   }
 
-  /** Returns these as one; one that is alone stays as it is. */
+  /** Combines outlets. A single outlet is returned unwrapped. */
   static Outlet of(List<Outlet> outlets) {
     List<Outlet> taking = outlets.stream().filter(outlet -> !outlet.equals(NONE)).toList();
     return switch (taking.size()) {

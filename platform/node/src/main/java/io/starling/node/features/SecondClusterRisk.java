@@ -7,7 +7,7 @@ import io.starling.node.config.NodeSettings;
 import java.util.List;
 import java.util.Map;
 
-/** Has {@code doctor} name the members on which the override {@code node.bootstrap} was left on. */
+/** Reports to {@code doctor} the members that still have {@code node.bootstrap} set. */
 final class SecondClusterRisk implements Feature, Explainer {
 
   private static final String REPORT = "node.may_bootstrap";

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a node tells on the terminal when it is ready: where to connect, and as whom. */
+/** The startup banner, which shows where to connect and how to log in. */
 public final class Banner {
   private static final String DATA = "data";
 
-  /** More names than that are told by their number. */
+  /** Further realms are only counted. */
   private static final int REALMS_NAMED = 10;
 
   private static final Pattern ANY_ADDRESS = Pattern.compile("^(0\\.0\\.0\\.0|\\[0(:0){7}\\]):");
@@ -27,11 +27,11 @@ public final class Banner {
   private Banner() {}
 
   /**
-   * Returns the lines.
+   * Returns the banner of a ready node.
    *
    * @param listeners the open listeners with their addresses
    * @param realms the realms in the store, each with whether it is open to any client
-   * @param bootstrapToken with what the first administrator logs in; null when there is one
+   * @param bootstrapToken the one-time password; null once an administrator exists
    */
   public static List<String> lines(
       EffectiveConfiguration effective,
@@ -134,7 +134,7 @@ public final class Banner {
         "The password is also in " + file + ".");
   }
 
-  /** In a container, the URL for those who use a port that is published under its own number. */
+  /** In a container, shows localhost, assuming that the port is published under the same number. */
   private static String url(
       EffectiveConfiguration effective, ListenerSettings settings, String address) {
     return url(
@@ -200,7 +200,7 @@ public final class Banner {
         + (more > 0 ? " and " + more + " more" : "");
   }
 
-  /** Returns the URL of a listener, as clients take it. */
+  /** Returns the URL that clients use for a listener. */
   public static String url(ListenerSettings settings, String address) {
     boolean encrypted = settings.tls() != null;
     return switch (settings.type()) {

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the console: a web page that is packaged with the node, and uses its administration as any
- * other client does. The page may load and ask nothing but this listener.
+ * Serves the console, a web page that is packaged with the node and uses the admin API like any
+ * other client. Its Content Security Policy allows requests only to this listener.
  *
  * <p>Threads: safe for all.
  */
@@ -35,7 +35,7 @@ public final class ConsoleFiles {
 
   private static final String INDEX = "index.html";
 
-  /** The names of files below this folder have a hash of what is in them. */
+  /** File names in this folder contain a content hash. */
   private static final String HASHED = "assets/";
 
   private static final Pattern NAME = Pattern.compile("(assets/)?[A-Za-z0-9_-]+\\.[a-z0-9]+");
@@ -90,7 +90,7 @@ public final class ConsoleFiles {
             : "there is no such file");
   }
 
-  /** To the folder, whatever path a proxy has for it. */
+  /** Redirects to the folder. The location is relative, because a proxy can change the path. */
   private static FullHttpResponse moved() {
     FullHttpResponse response =
         new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.PERMANENT_REDIRECT);

@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The folder for everything that a node keeps on disk, which it has for itself: the file {@code
- * lock} in it is locked until {@link #close()}, or until the process ends.
+ * A node's exclusive data directory. Its file {@code lock} stays locked until {@link #close()}, or
+ * until the process exits.
  */
 public final class DataDirectory implements AutoCloseable {
   private static final String LOCK = "lock";
@@ -33,9 +33,9 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Takes the folder, and makes it, readable for its owner only, when it is not there.
+   * Locks the directory. A missing one is created, readable only by its owner.
    *
-   * @throws NodeException when another node has it, or it cannot be used
+   * @throws NodeException if another node has locked it, or it is unusable
    */
   public static DataDirectory open(Path directory) {
     Path path = directory.toAbsolutePath().normalize();
@@ -49,7 +49,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Tells why the folder cannot be used, and whose it has to be: volumes often are of others. */
+  /** Explains the failure, and names the required owner, because volumes often have another. */
   public static NodeException unusable(Path directory, Exception e) {
     Path path = directory.toAbsolutePath().normalize();
     return new NodeException(
@@ -82,7 +82,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       if (tryLock(channel)) {
         byte[] pid = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
-        // Not emptied before: on a full disk it may have no other room than what it has.
+        // Write before truncating: on a full disk, the file may not get its space back.
         channel.write(ByteBuffer.wrap(pid), 0);
         channel.truncate(pid.length);
         return new DataDirectory(path, channel);
@@ -111,7 +111,7 @@ public final class DataDirectory implements AutoCloseable {
     return timer;
   }
 
-  /** Gives the folder up. */
+  /** Releases the lock. */
   @Override
   public void close() {
     timer.close();

@@ -41,7 +41,7 @@ public final class DepartureFile {
     }
   }
 
-  /** Sets the data aside if another instance has left with it. A crash repeats the rest. */
+  /** Moves the data aside if another instance has left with it. Resumes after a crash. */
   public static void prepareToJoin(Path data, String instance) {
     Path file = data.resolve(NAME);
     try {

@@ -11,8 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The password of the {@link FirstUser}: in the file {@value #FILE} of the data directory, readable
- * for its owner only. It is made at the first start and stays.
+ * The password of the {@link FirstUser}. It is generated at the first start, and kept in the data
+ * directory's file {@value #FILE}, which only its owner can read.
  */
 public final class FirstPassword {
   static final String FILE = "first-password";
@@ -21,9 +21,9 @@ public final class FirstPassword {
   private FirstPassword() {}
 
   /**
-   * Returns the user with the password that is kept for a configuration.
+   * Returns the user with the stored password, generating one if needed.
    *
-   * @throws NodeException when it cannot be read or made
+   * @throws NodeException if the file cannot be read or created
    */
   public static FirstUser of(EffectiveConfiguration effective) {
     Path data = effective.configuration().node().dataDir();

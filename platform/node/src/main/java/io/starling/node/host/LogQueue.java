@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the log on its own thread while the access log is on. Other lines take this way too: once
+ * Writes the log on its own thread while the access log is on. Other lines are queued too: once
  * access lines have filled a slow output, any line would block its event loop. Only errors are
  * written at once, because the process may halt right after one.
  *

@@ -30,17 +30,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs go to a stream of the process. Before a node has its settings, and in the commands of the
- * client, only warnings and errors do.
+ * Configures logging to standard error or output. Client commands, and a node that has not loaded
+ * its settings yet, log only warnings and errors.
  *
- * <p>Logback finds this class as its configurator, which saves it the search for and the reading of
- * an XML file.
+ * <p>Logback finds this class as its configurator, which avoids searching for and parsing an XML
+ * file.
  */
 public final class Logging extends ContextAwareBase implements Configurator {
   /** Read once, because the PostgreSQL outbox sets Java's default zone to UTC. */
   private static final ZoneId LOCAL_ZONE = ZoneId.systemDefault();
 
-  /** What clients have said is in messages and their keys, and has to stay in its line. */
+  /** Messages and their keys can contain client input, which must not break out of its line. */
   private static final String PATTERN =
       "%d{\"yyyy-MM-dd'T'HH:mm:ss.SSSXXX\", \""
           + LOCAL_ZONE
@@ -48,13 +48,13 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
   private static final Pattern BEGIN_OF_LINE = Pattern.compile("^(?=.)", Pattern.MULTILINE);
 
-  /** Warns where there is no network card, as in containers, of ids that nobody reads. */
+  /** Warns about unused ids if there is no network interface, as in containers. */
   private static final String CHANNEL_IDS = "io.netty.util.internal.MacAddressUtil";
 
-  /** Tells all of its settings, and each step of each consumer. */
+  /** Logs all its settings, and every step of each consumer. */
   private static final String KAFKA_CLIENT = "org.apache.kafka";
 
-  /** Tells of each attempt to reach a broker and to log in, of which the bridge tells once. */
+  /** Logs every attempt to connect and log in. The bridge reports these once. */
   private static final String KAFKA_CONNECTIONS = "org.apache.kafka.clients.NetworkClient";
 
   /** Repeats the login errors that the bridge reports, without hiding a quoted password. */
@@ -79,7 +79,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
   private static final RecentLog RECENT = new RecentLog();
   private static final LongAdder DROPPED = new LongAdder();
 
-  /** Made by logback. */
+  /** Called by Logback. */
   public Logging() {}
 
   @Override
@@ -98,17 +98,14 @@ public final class Logging extends ContextAwareBase implements Configurator {
     return DROPPED.sum();
   }
 
-  /** Logs by the settings of a node from now on. */
+  /** Reconfigures logging with a node's settings. */
   public static void apply(LogSettings settings) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     context.reset();
     apply(context, settings);
   }
 
-  /**
-   * Returns the loggers that have a level of their own, {@code ROOT} among them, in alphabetical
-   * order.
-   */
+  /** Returns the loggers with an explicit level, including {@code ROOT}, sorted by name. */
   public static Map<String, String> levels() {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     Map<String, String> levels = new TreeMap<>();
@@ -121,10 +118,10 @@ public final class Logging extends ContextAwareBase implements Configurator {
   }
 
   /**
-   * Changes levels until they are applied anew.
+   * Changes levels until the next {@code apply}.
    *
-   * @param changed by the names of loggers; null takes a level away
-   * @throws IllegalArgumentException when something is no level; then all stays as it was
+   * @param changed the levels by logger name; null resets a logger
+   * @throws IllegalArgumentException if a level is invalid; nothing changes then
    */
   public static void setLevels(Map<String, ? extends @Nullable Object> changed) {
     Map<String, @Nullable Level> levels = new LinkedHashMap<>();
@@ -222,7 +219,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     }
   }
 
-  /** Messages of exceptions may have lines, too; those of the node itself begin with the time. */
+  /** Indents stack traces, so that an exception's message cannot forge a timestamped line. */
   private static final class Trace extends ThrowableProxyConverter {
     @Override
     public String convert(ILoggingEvent event) {
@@ -230,7 +227,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     }
   }
 
-  /** JSON may have characters as they are that a terminal obeys. */
+  /** Escapes the terminal control characters that JSON allows unescaped. */
   private static final class VisibleJson extends JsonEncoder {
     @Override
     public byte[] encode(ILoggingEvent event) {

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps who belongs to the cluster in a file of the data directory.
+ * Stores the cluster's members in a file in the data directory.
  *
- * <p>Threads: safe for all. A file is written on a thread of its own; the last one stays.
+ * <p>Threads: safe for all. Each write has its own thread, and the latest list wins.
  */
 public final class MemberFile implements MemberMemory {
   private static final Logger LOG = LoggerFactory.getLogger(MemberFile.class);

@@ -3,8 +3,8 @@ package io.starling.node.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node cannot start because of the world around it: a port that is taken, a folder that another
- * node uses. The message tells all that an operator needs.
+ * A problem in the environment that prevents a start, such as a port or a data directory in use.
+ * The message is all that an operator needs.
  */
 public final class NodeException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -24,12 +24,12 @@ public final class NodeException extends RuntimeException {
     this.isTaken = isTaken;
   }
 
-  /** Returns the same where somebody else has what the node needs. */
+  /** Returns the exception for a resource that is already in use. */
   public static NodeException taken(String message, @Nullable Throwable cause) {
     return new NodeException(message, cause, true);
   }
 
-  /** Returns whether another node probably has what this one needs. */
+  /** Returns whether a needed resource is in use, probably by another node. */
   public boolean isTaken() {
     return isTaken;
   }

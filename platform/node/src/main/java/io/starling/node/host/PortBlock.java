@@ -14,18 +14,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The ports of one of several nodes in development mode: the default ones, or those by a multiple
- * of {@value #STEP} higher, of which all are free. A lock keeps other nodes of the user from
- * choosing the same ones until this node listens on them.
+ * The ports of one of several nodes in development mode: the defaults, shifted by a multiple of
+ * {@value #STEP} until all are free. A lock keeps the user's other nodes from choosing the same
+ * ports until this node has bound them.
  */
 public final class PortBlock implements AutoCloseable {
-  /** From each block to the next. */
+  /** The distance between blocks. */
   public static final int STEP = 100;
 
-  /** That of the listener for clients. */
+  /** The default client port. */
   public static final int FIRST = 18080;
 
-  /** That of the listener for other nodes. */
+  /** The default cluster port. */
   public static final int LAST = 18086;
 
   private static final int BLOCKS_MAX = 100;
@@ -42,12 +42,12 @@ public final class PortBlock implements AutoCloseable {
   }
 
   /**
-   * Takes the first block that is free.
+   * Claims the first free block.
    *
-   * @param folder has the locks
-   * @param join where others are to be found, as {@code HOST[:PORT]}; a node on this machine that
-   *     is started later finds its ports free
-   * @throws NodeException when there is none
+   * @param folder holds the lock files
+   * @param join the other nodes, as {@code HOST[:PORT]}; the blocks of local ones are skipped,
+   *     because those nodes may start later
+   * @throws NodeException if no block is free
    */
   public static PortBlock claim(UserFolder folder, List<String> join) {
     Set<Integer> left = localPorts(join);
@@ -92,7 +92,7 @@ public final class PortBlock implements AutoCloseable {
     return offset;
   }
 
-  /** Lets the lock go, since the node listens by now, or never will. */
+  /** Releases the lock, after the node has bound its ports or has failed to start. */
   @Override
   public void close() {
     try {

@@ -39,10 +39,10 @@ public final class ReadyFile implements AutoCloseable {
   }
 
   /**
-   * Writes the file; on a full disk, as soon as there is room.
+   * Writes the file. On a full disk, retries in the background.
    *
    * @param listeners the addresses of each listener
-   * @throws NodeException when it can never be written
+   * @throws NodeException if the failure is permanent
    */
   public static ReadyFile write(Path file, long pid, Map<String, List<String>> listeners) {
     Map<String, Object> addresses = new LinkedHashMap<>();
@@ -77,8 +77,8 @@ public final class ReadyFile implements AutoCloseable {
   }
 
   /**
-   * Returns whether the trouble may end by itself, as a full disk does. Java has no exception for
-   * that, but one of its own for most of what does not.
+   * Returns whether a failure may be temporary, like a full disk. Java has no exception class for
+   * that, but has one for most permanent failures.
    */
   private boolean mayPass(IOException trouble) {
     return (!(trouble instanceof FileSystemException)
@@ -87,7 +87,7 @@ public final class ReadyFile implements AutoCloseable {
         && !Files.isDirectory(target);
   }
 
-  /** The node serves its clients all the same. */
+  /** Retries every second, while the node keeps serving clients. */
   private void tryAgain(IOException trouble) {
     LOG.atWarn()
         .addKeyValue("file", target)
@@ -105,9 +105,9 @@ public final class ReadyFile implements AutoCloseable {
   }
 
   /**
-   * Returns the addresses of the listeners of a node that is ready.
+   * Reads the listeners' addresses from a ready file.
    *
-   * @throws IOException when there is no such node, or the file is no ready file
+   * @throws IOException if the file is missing or is not a ready file
    */
   public static Map<String, List<String>> read(Path file) throws IOException {
     if (!(Json.read(Files.readString(file)) instanceof Map<?, ?> content)
@@ -125,7 +125,7 @@ public final class ReadyFile implements AutoCloseable {
     return listeners;
   }
 
-  /** Removes the file, since the node is ready no more. */
+  /** Removes the file. */
   @Override
   public synchronized void close() {
     isClosed = true;

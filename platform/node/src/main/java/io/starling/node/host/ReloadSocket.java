@@ -24,13 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Unix socket that has the node reload for whoever connects, and tells them how that has ended. A
- * signal could not answer, and systemd has no login. Only the user of the node can connect.
+ * A Unix socket that reloads the node on each connection, and responds with the result. A signal
+ * cannot return a result, and systemd has no login. Only the node's OS user can connect.
  *
  * <p>Threads: safe for all; one reload happens at a time.
  */
 public final class ReloadSocket implements AutoCloseable {
-  /** Stands before what went wrong, in what is told. */
+  /** The response's key for an error message. */
   public static final String ERROR = "error";
 
   private static final Logger LOG = LoggerFactory.getLogger(ReloadSocket.class);
@@ -49,10 +49,10 @@ public final class ReloadSocket implements AutoCloseable {
   }
 
   /**
-   * Listens from now on.
+   * Starts listening.
    *
-   * @param reload returns what is told of it
-   * @throws NodeException when the file cannot be used
+   * @param reload reloads, and returns the response
+   * @throws NodeException if the file cannot be used
    */
   public static ReloadSocket open(Path path, Supplier<Map<String, Object>> reload) {
     UnixSocketFile file =
@@ -73,10 +73,10 @@ public final class ReloadSocket implements AutoCloseable {
   }
 
   /**
-   * Lets the node reload that listens at a path.
+   * Asks the node at this socket to reload.
    *
-   * @return what it tells
-   * @throws IOException when there is none, or it ends meanwhile
+   * @return its response
+   * @throws IOException if no node listens, or it closes without a response
    */
   public static Map<?, ?> ask(Path path) throws IOException {
     try (SocketChannel connection = SocketChannel.open(UnixDomainSocketAddress.of(path));
@@ -100,7 +100,7 @@ public final class ReloadSocket implements AutoCloseable {
         return;
       } catch (IOException | RuntimeException e) {
         LOG.atWarn().setCause(e).log("the result of a reload could not be reported");
-        LockSupport.parkNanos(PAUSE.toNanos()); // Without a free file it would fail again at once.
+        LockSupport.parkNanos(PAUSE.toNanos()); // Avoids spinning without file descriptors.
       }
     }
   }

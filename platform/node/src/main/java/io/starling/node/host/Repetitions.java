@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * Keeps what lasts, such as a full disk, from filling the log. Of warnings and errors that say the
- * same with the same values, the first one is logged, and then one a minute with the number of
- * those that were left out before it: {@value #REPEATED}.
+ * Keeps a lasting problem, such as a full disk, from flooding the log. Identical warnings and
+ * errors are logged at most once per minute. The key {@value #REPEATED} has the number of lines
+ * suppressed in between.
  *
  * <p>Threads: safe for all.
  */

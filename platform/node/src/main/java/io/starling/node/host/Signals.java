@@ -16,13 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for the signals that tell a node what to do. The first SIGTERM or SIGINT asks it to stop;
- * from the second one on, each ends the process at once. SIGHUP asks it to reload, but when the
- * terminal that the node was started in has gone, it asks it to stop: nobody is left who could.
+ * Handles the signals that control a node. The first SIGTERM or SIGINT requests a stop, and any
+ * further one ends the process at once. SIGHUP requests a reload. If the node's terminal has
+ * closed, SIGHUP requests a stop instead, because no user is left to stop it.
  *
- * <p>A shutdown hook could not do this: it hears of no second signal, and cannot choose the exit
- * code. The JDK's only other way is {@code sun.misc.Signal}, which is supported but warned of by
- * the compiler; so it is called by reflection.
+ * <p>A shutdown hook would not do: it sees no second signal, and cannot set the exit code. The
+ * JDK's only alternative is {@code sun.misc.Signal}. That class is supported but causes a compiler
+ * warning, so it is called by reflection.
  */
 public final class Signals {
   private static final Logger LOG = LoggerFactory.getLogger(Signals.class);
@@ -38,16 +38,16 @@ public final class Signals {
 
   /** What a signal asks for. */
   public enum Request {
-    /** To read certificates and log levels again. */
+    /** Reload the configuration and the certificates. */
     RELOAD,
-    /** To end in good order. */
+    /** Stop gracefully. */
     STOP
   }
 
   /**
-   * Makes signals without listening.
+   * Creates an instance without installing handlers.
    *
-   * @param second what a second signal to end does
+   * @param second runs on a second stop signal
    * @param terminal whether the process has a terminal
    */
   Signals(Runnable second, BooleanSupplier terminal) {
@@ -57,9 +57,9 @@ public final class Signals {
   }
 
   /**
-   * Listens from now on.
+   * Installs the signal handlers.
    *
-   * @param second what a second signal does
+   * @param second runs on a second stop signal
    */
   public static Signals listen(Runnable second) {
     return listen(second, NAMES);
@@ -105,7 +105,7 @@ public final class Signals {
     }
   }
 
-  /** The terminal of a process can be opened under this name until it is closed. */
+  /** {@code /dev/tty} can be opened only while the process has a controlling terminal. */
   private static boolean hasTerminal() {
     try (InputStream _ = Files.newInputStream(Path.of("/dev/tty"))) {
       return true;
@@ -119,7 +119,7 @@ public final class Signals {
     if (method.getDeclaringClass() == Object.class) {
       return method.invoke(this, arguments);
     }
-    // The signal names itself as SIGTERM, SIGINT or SIGHUP.
+    // The signal's toString() is SIGTERM, SIGINT or SIGHUP.
     if (arguments[0].toString().endsWith(HANGUP)) {
       hungUp();
     } else {
@@ -128,7 +128,7 @@ public final class Signals {
     return proxy;
   }
 
-  /** Takes SIGTERM or SIGINT. */
+  /** Handles SIGTERM or SIGINT. */
   void ended() {
     if (stopping.getAndSet(true)) {
       second.run();
@@ -137,7 +137,7 @@ public final class Signals {
     }
   }
 
-  /** Takes SIGHUP, of which a closed terminal may send several. */
+  /** Handles SIGHUP. A closing terminal may send several. */
   void hungUp() {
     if (!startedInTerminal || terminal.getAsBoolean()) {
       requests.add(Request.RELOAD);
@@ -146,7 +146,7 @@ public final class Signals {
     }
   }
 
-  /** Asks the node to end in good order, as the first SIGTERM does. */
+  /** Requests a graceful stop, like the first SIGTERM. */
   public void stop() {
     if (!stopping.getAndSet(true)) {
       requests.add(Request.STOP);

@@ -16,8 +16,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the nodes that a user starts on one machine in development mode share: a folder of the user,
- * readable for nobody else.
+ * The private folder that one user's local nodes share in development mode.
  *
  * <p>Threads and processes: safe for all.
  */
@@ -27,7 +26,7 @@ public final class UserFolder {
 
   private final Path path;
 
-  /** The folder is made when something is put into it. */
+  /** The folder is created on first use. */
   UserFolder(Path path) {
     this.path = path;
   }
@@ -38,10 +37,10 @@ public final class UserFolder {
   }
 
   /**
-   * Returns the file with the secret that the user's nodes prove to each other to know. The first
-   * node makes it; of several that start at once they all get the same.
+   * Returns the file with the cluster secret of this user's nodes. The first node creates it, and
+   * nodes that start concurrently get the same secret.
    *
-   * @throws NodeException when it cannot be written
+   * @throws NodeException if it cannot be written
    */
   public Path clusterSecret() {
     Path file = path.resolve(SECRET);
@@ -63,9 +62,9 @@ public final class UserFolder {
   }
 
   /**
-   * Locks a name until the channel is closed or the process ends; null when it is locked.
+   * Locks a name until the channel is closed or the process exits. Returns null if already locked.
    *
-   * @throws NodeException when files cannot be locked here
+   * @throws NodeException if files cannot be locked here
    */
   @Nullable FileChannel lock(String name) {
     try {

@@ -7,7 +7,7 @@ import io.starling.transport.http.HtmlPage;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes.FrontPage;
 
-/** What people see who open a listener in a browser: what it is, and how to go on from there. */
+/** The landing pages that a listener shows in a browser. */
 public final class FrontPages {
   private static final String MORE =
       "<p>Learn more: <code>starling help</code>, the <code>docs</code> folder of the"
@@ -21,9 +21,9 @@ public final class FrontPages {
   private FrontPages() {}
 
   /**
-   * Returns the page of a listener for clients.
+   * Returns the page of a client listener.
    *
-   * @param path that of the WebSocket
+   * @param path the WebSocket path
    */
   static FrontPage ofClients(String version, String path) {
     return exchange -> {
@@ -62,7 +62,7 @@ public final class FrontPages {
     return "<h1>Starling " + HtmlPage.escape(version) + "</h1>\n";
   }
 
-  /** Also where a proxy has the certificate: what it says is only shown. */
+  /** Also true behind a TLS proxy. The header needs no trust, because the result is only shown. */
   private static boolean isSecure(HttpExchange exchange) {
     return exchange.isSecure()
         || "https".equalsIgnoreCase(exchange.headers().get("X-Forwarded-Proto"));

@@ -110,9 +110,9 @@ public record ListenerStage(Router router, NettyTransport transport, OpenListene
   }
 
   /**
-   * Returns all processors but one, which is left to the kernel's network work, the compiler and
-   * the garbage collector. On two processors that makes one loop, where a message never changes its
-   * thread: it costs a third less than with two.
+   * Returns all processors but one, which is left for the kernel's networking, the JIT compiler and
+   * the garbage collector. Two processors get one loop. Messages then never switch threads, which
+   * costs a third less than with two loops.
    */
   private static int defaultLoops(int processors) {
     return Math.clamp(processors - 1, 1, Router.LOOPS_MAX);

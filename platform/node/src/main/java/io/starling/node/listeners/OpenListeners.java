@@ -38,9 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The listeners of a node that are open, and those that an administrator has suspended.
+ * A node's open and suspended listeners.
  *
- * <p>Threads: opened by the thread of the node; the rest is for all.
+ * <p>Threads: the node's thread opens them; the rest is safe for all.
  */
 public final class OpenListeners {
 
@@ -68,19 +68,19 @@ public final class OpenListeners {
    */
   private final Map<String, StreamProtocol> mqttByRealm = new HashMap<>();
 
-  /** When the others were suspended. */
+  /** The time of each suspension, by listener name. */
   private final Map<String, Instant> suspended = new ConcurrentSkipListMap<>();
 
-  /** Those that are closed while {@code cluster leave} runs. They do not count as suspended. */
+  /** The listeners closed during {@code cluster leave}. They do not count as suspended. */
   private final Set<String> closedForLeave = new HashSet<>();
 
   private boolean isStopping;
 
   /**
-   * Makes it; none is open.
+   * Opens no listener yet.
    *
-   * @param features serve HTTP at listeners for clients
-   * @param data the folder for certificates that are made for development
+   * @param features serve HTTP on the client listeners
+   * @param data the folder for generated development certificates
    */
   OpenListeners(
       Configuration configuration,
@@ -108,10 +108,10 @@ public final class OpenListeners {
   }
 
   /**
-   * Opens those of some types.
+   * Opens the enabled listeners of the matching types.
    *
-   * @param admin what admin listeners serve
-   * @throws NodeException when an address is taken
+   * @param admin the routes of admin listeners
+   * @throws NodeException if an address is in use
    */
   public void open(
       Predicate<ListenerSettings.Type> kind, EffectiveConfiguration effective, HttpRoutes admin) {
@@ -158,7 +158,7 @@ public final class OpenListeners {
             });
   }
 
-  /** Lets the commands of administrators in by WebSocket, also while the others are suspended. */
+  /** Accepts admin commands over WebSocket, even while the client listeners are suspended. */
   private Listener withCommands(Listener listener) {
     return listener
         .withRealms(Set.of(configuration.security().masterRealm()))
@@ -199,12 +199,12 @@ public final class OpenListeners {
     }
   }
 
-  /** Takes up one that was opened. */
+  /** Records the addresses of an opened listener. */
   void opened(String name, Collection<? extends SocketAddress> at) {
     addresses.put(name, at.stream().map(OpenListeners::text).toList());
   }
 
-  /** Returns the addresses of each, as {@code host:port} or a path, in order of configuration. */
+  /** Returns each listener's addresses, as {@code host:port} or a path, in configuration order. */
   public Map<String, List<String>> addresses() {
     Map<String, List<String>> open = new LinkedHashMap<>();
     for (String name : configuration.listeners().keySet()) {
@@ -216,7 +216,7 @@ public final class OpenListeners {
     return open;
   }
 
-  /** Returns the names of those that clients use, open or suspended, in order of configuration. */
+  /** Returns the names of the open and suspended client listeners, in configuration order. */
   public List<String> ofClients() {
     return configuration.listeners().keySet().stream()
         .filter(name -> addresses.containsKey(name) || suspended.containsKey(name))
@@ -246,7 +246,7 @@ public final class OpenListeners {
     return views;
   }
 
-  /** Returns when those that take no new clients were suspended, by their names. */
+  /** Returns the time of each suspension, by listener name. */
   public Map<String, Instant> suspended() {
     return suspended;
   }
@@ -259,7 +259,7 @@ public final class OpenListeners {
             .noneMatch(type -> isForClients(type) && type != ListenerSettings.Type.RAW_UNIX);
   }
 
-  /** Has a listener take no new clients until {@link #resume}; those that are connected stay. */
+  /** Refuses new clients on a listener until {@link #resume}. Connected clients stay. */
   public synchronized void suspend(String name) {
     if (addresses.containsKey(name)) {
       if (!closedForLeave.remove(name)) {
@@ -272,9 +272,9 @@ public final class OpenListeners {
   }
 
   /**
-   * Opens a suspended listener again.
+   * Reopens a suspended listener.
    *
-   * @throws IOException when another program has taken its address; then it stays suspended
+   * @throws IOException if another program has taken its address; it then stays suspended
    */
   public synchronized void resume(String name) throws IOException {
     if (suspended.containsKey(name) && !isStopping) {
@@ -313,7 +313,7 @@ public final class OpenListeners {
     return Objects.requireNonNull(configuration.listeners().get(name)).type();
   }
 
-  /** Takes no more clients. */
+  /** Stops accepting clients permanently. */
   public synchronized void stopAccepting() {
     isStopping = true;
     configuration
@@ -326,7 +326,7 @@ public final class OpenListeners {
             });
   }
 
-  /** Tells whether clients of the router use listeners of a type. */
+  /** Returns whether this type of listener serves the router's clients. */
   public static boolean isForClients(ListenerSettings.Type type) {
     return type != ListenerSettings.Type.ADMIN_HTTP && type != ListenerSettings.Type.CLUSTER;
   }

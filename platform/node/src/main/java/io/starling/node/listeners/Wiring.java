@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 
-/** What the configuration means to the transport. */
+/** Converts the configuration to the transport's settings. */
 final class Wiring {
 
   private Wiring() {}
@@ -33,13 +33,13 @@ final class Wiring {
   }
 
   /**
-   * Returns a listener of the transport.
+   * Builds a transport listener.
    *
-   * @param strangers what counts for web pages
-   * @param front what browsers are shown at listeners for clients
-   * @param admin what admin listeners serve
-   * @param httpIdleTimeout how long a connection of HTTP stays open between requests
-   * @param dataDir where a certificate for development is kept
+   * @param strangers the policy for web pages
+   * @param front the routes of a client listener
+   * @param admin the routes of an admin listener
+   * @param httpIdleTimeout how long an HTTP connection stays open between requests
+   * @param dataDir where a development certificate is stored
    */
   static Listener listener(
       String name,
@@ -84,8 +84,9 @@ final class Wiring {
   }
 
   /**
-   * Returns what counts for web pages: {@code origins}, if somebody has written it. In development
-   * mode all may do anything, so nobody is let in but who is named, unless that is everybody.
+   * Returns the policy for web pages: {@code origins}, if it is configured. In development mode any
+   * client may do anything, so foreign pages are refused unless {@code origins} explicitly lists
+   * them or {@code *}.
    */
   static Strangers strangers(
       EffectiveConfiguration effective, String name, ListenerSettings listener) {
