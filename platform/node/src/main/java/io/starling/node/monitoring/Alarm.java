@@ -7,15 +7,15 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A condition that holds.
+ * An active alarm.
  *
- * @param subject what it is about, such as a node or a file
- * @param raisedAt since when, without regard to short pauses
- * @param text what is wrong, and what to do
+ * @param subject the affected object, such as a node or a file
+ * @param raisedAt when it began; brief recoveries do not reset this
+ * @param text the problem and its remedy
  */
 public record Alarm(Condition condition, String subject, Instant raisedAt, String text) {
 
-  /** Returns it for people and programs. */
+  /** Returns the alarm as a JSON object. */
   public Map<String, Object> view() {
     Map<String, Object> view = new LinkedHashMap<>();
     view.put("name", condition.name());

@@ -54,7 +54,7 @@ public final class AlarmLog {
     }
   }
 
-  /** Takes the alarms that hold, once a second. */
+  /** Receives the active alarms, once a second. */
   void checked(List<Alarm> holding) {
     lines.tick();
     unplannedChecks = isPlanned.getAsBoolean() ? 0 : unplannedChecks + 1;
@@ -72,7 +72,7 @@ public final class AlarmLog {
 
   /** Bug reports include the message, but not its arguments. */
   private void warn(Alarm alarm) {
-    // The time keeps the log from omitting an alarm that has returned as a repetition.
+    // The time keeps the log from suppressing a recurring alarm as a duplicate.
     line(Level.WARN, "raised", alarm)
         .addKeyValue("since", alarm.raisedAt().truncatedTo(ChronoUnit.SECONDS))
         .log("{}", alarm.text());

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells of alarms in the log, and to subscribers in the master realm.
+ * Logs alarms, and publishes them in the master realm.
  *
  * @param node the name of this node
  */

@@ -16,32 +16,31 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What is wrong with the node now. Each condition is looked at every second. One that comes and
- * goes is raised once: it is cleared when it has not held for half a minute.
+ * The node's alarms. Each condition is checked every second. A flapping condition raises one alarm,
+ * which clears after 30 seconds without the condition.
  *
  * <p>Threads: {@link #now}, {@link #uncleared} and {@link #past} are safe for all; the rest belongs
- * to the thread that {@link #start} makes, or to who looks without one.
+ * to the thread that {@link #start} creates, or else to the caller of {@code look}.
  */
 public final class Alarms implements AutoCloseable {
 
-  /** How often in a row a condition is not found before it is over. */
+  /** The number of consecutive passed checks that clears an alarm. */
   static final int CALM = 30;
 
-  /** So many that are wrong in the same way say enough. */
+  /** The maximum number of subjects per condition and check. */
   static final int SUBJECTS_MAX = 100;
 
   /** The number of cleared alarms that a node remembers. */
   static final int PAST_MAX = 100;
 
-  /** Hears of alarms. */
   interface Listener {
     /** Called after each check, before the other methods. */
     default void checked(List<Alarm> holding) {}
 
-    /** Called when something begins to be wrong. */
+    /** Called when a problem begins. */
     void raised(Alarm alarm);
 
-    /** Called when it has been right again for a while. */
+    /** Called when the problem has been gone for a while. */
     void cleared(Alarm alarm);
   }
 
@@ -77,14 +76,13 @@ public final class Alarms implements AutoCloseable {
   private final Deque<Map<String, Object>> cleared = new ArrayDeque<>();
   private volatile List<Map<String, Object>> past = List.of();
 
-  /** Makes a list in which nothing is wrong. */
   public Alarms(List<Condition> conditions, InstantSource clock, Listener listener) {
     this.conditions = Stream.concat(conditions.stream(), Stream.of(results.failures())).toList();
     this.clock = clock;
     this.listener = listener;
   }
 
-  /** Begins to look. */
+  /** Starts the periodic checks. */
   public void start() {
     checks.start("starling-alarms", Duration.ofSeconds(1), this::look);
   }
@@ -99,14 +97,14 @@ public final class Alarms implements AutoCloseable {
     return conditions;
   }
 
-  /** Returns what is wrong, the most severe first. */
+  /** Returns the alarms whose conditions hold now, the most severe first. */
   public List<Alarm> now() {
     return now;
   }
 
   /**
-   * Returns what is wrong or was a moment ago: it stays there while something comes and goes, which
-   * alert rules have to see for minutes.
+   * Returns the alarms that are raised and not yet cleared. A flapping alarm stays in this list,
+   * because alert rules must see it for minutes.
    */
   public List<Alarm> uncleared() {
     return uncleared;
@@ -117,7 +115,7 @@ public final class Alarms implements AutoCloseable {
     return past;
   }
 
-  /** Looks at each condition; to be called every second. */
+  /** Checks each condition. Call it every second. */
   void look() {
     if (isFrozen) {
       return;
@@ -136,7 +134,7 @@ public final class Alarms implements AutoCloseable {
     uncleared = raised.values().stream().map(each -> each.alarm).toList();
     Stream<Raised> calming = raised.values().stream().filter(each -> each.calm > 0);
     past = Stream.concat(calming.map(Raised::pastView), cleared.stream()).limit(PAST_MAX).toList();
-    // Who is told may ask at once.
+    // Notify last, because a listener may read the lists immediately.
     listener.checked(now);
     tellNew();
     over.forEach(listener::cleared);
@@ -156,7 +154,7 @@ public final class Alarms implements AutoCloseable {
     return before.alarm;
   }
 
-  /** Takes out what has been right for long enough. */
+  /** Removes and returns the alarms that have cleared. */
   private List<Alarm> takeOver() {
     List<Alarm> over = new ArrayList<>();
     for (Iterator<Raised> all = raised.values().iterator(); all.hasNext(); ) {

@@ -38,26 +38,26 @@ public final class CallMetrics {
               DoubleStream.of(Double.POSITIVE_INFINITY))
           .toArray();
 
-  /** So many realms have series of their own: each has about sixty. */
+  /** The maximum number of realms with their own series. Each has about sixty. */
   static final int REALMS_MAX = 50;
 
-  /** The label of all further realms; one that is called so is among them. */
+  /** The label that all further realms share, including a realm with this name. */
   public static final String OTHERS = "others";
 
   private static final long[] NONE = new long[CallTimes.NUMBERS];
 
   private final Set<Uri> named = new HashSet<>();
 
-  /** What has been added to the others of each realm that is among them. */
+  /** The counts of each further realm that were already added to {@code others}. */
   private final Map<Uri, Map<Labels, long[]>> unnamed = new HashMap<>();
 
-  /** The others together, also those that are gone: counters must not fall. */
+  /** The totals of the further realms, including deleted ones, because counters must not fall. */
   private final Map<Labels, long[]> others = new HashMap<>();
 
   /**
    * Returns the histogram, which has no series before the first call.
    *
-   * @param realms the times of all realms that there are, of each loop
+   * @param realms the call times of every existing realm, per event loop
    */
   public HistogramSnapshot snapshot(Map<Uri, List<CallTimes>> realms) {
     named.retainAll(realms.keySet());
@@ -79,7 +79,7 @@ public final class CallMetrics {
     return new HistogramSnapshot(METADATA, series);
   }
 
-  /** Returns what a realm has counted, by the labels of outcome and part. */
+  /** Sums a realm's counts over all loops, by the labels of outcome and part. */
   private static Map<Labels, long[]> numbers(List<CallTimes> loops) {
     Map<Labels, long[]> all = new HashMap<>();
     for (Outcome outcome : Outcome.values()) {
@@ -100,7 +100,7 @@ public final class CallMetrics {
         "part", part.name().toLowerCase(Locale.ROOT));
   }
 
-  /** A realm stays where it was counted first, or the others would fall. */
+  /** A realm keeps its first label, or the counters of {@code others} would fall. */
   private boolean isNamed(Uri realm) {
     return named.contains(realm)
         || (named.size() < REALMS_MAX
@@ -127,7 +127,7 @@ public final class CallMetrics {
           long[] sums = others.computeIfAbsent(labels, _ -> new long[CallTimes.NUMBERS]);
           long[] before = added.getOrDefault(labels, NONE);
           for (int i = 0; i < sums.length; i++) {
-            // A realm that was removed and made again has begun anew.
+            // A realm that was deleted and recreated counts from zero.
             sums[i] += present[i] < before[i] ? present[i] : present[i] - before[i];
           }
         });

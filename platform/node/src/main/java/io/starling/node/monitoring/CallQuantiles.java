@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Estimates how long 99 of 100 calls have taken at most since it was asked last.
+ * Estimates the 99th percentile of call duration since the previous query.
  *
  * <p>Threads: one at a time.
  */
@@ -21,9 +21,9 @@ public final class CallQuantiles {
   private final Map<Part, long[]> before = new EnumMap<>(Part.class);
 
   /**
-   * Makes one that knows no calls.
+   * Creates an estimator.
    *
-   * @param times shows the times of all realms, of each loop
+   * @param times visits the call times of every realm and event loop
    */
   public CallQuantiles(Consumer<Consumer<CallTimes>> times) {
     this.times = times;
@@ -32,7 +32,7 @@ public final class CallQuantiles {
     }
   }
 
-  /** Returns the time of a part of the calls in microseconds; 0 when there were none. */
+  /** Returns the percentile for one part of a call, in microseconds; 0 without calls. */
   long next(Part part) {
     long[] sums = new long[CallTimes.NUMBERS];
     times.accept(
@@ -44,13 +44,13 @@ public final class CallQuantiles {
     long[] last = before.put(part, sums);
     long[] counts = new long[CallTimes.NUMBERS - 1];
     for (int i = 0; i < counts.length; i++) {
-      // They fall when a realm is removed.
+      // The counts fall when a realm is removed.
       counts[i] = Math.max(0, sums[i] - last[i]);
     }
     return TimeUnit.NANOSECONDS.toMicros(quantile(counts));
   }
 
-  /** As Prometheus does: calls lie evenly between two bounds. */
+  /** Interpolates linearly within a bucket, as Prometheus does. */
   private static long quantile(long[] counts) {
     long[] bounds = CallTimes.bounds();
     long all = 0;

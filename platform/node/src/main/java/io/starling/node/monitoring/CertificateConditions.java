@@ -13,16 +13,15 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Alarms for certificates that expire, and for revocation lists that cannot be used.
+ * Alarms for expiring certificates and unusable revocation lists.
  *
- * @param certificates those that are in use now, by the keys of their settings
+ * @param certificates the certificates in use, by configuration key
  */
 public record CertificateConditions(
     Supplier<Map<String, X509Certificate>> certificates, InstantSource clock) {
 
   private static final Duration SOON = Duration.ofDays(14);
 
-  /** Returns the conditions. */
   public List<Condition> all() {
     return List.of(
         new Condition("certificate_ended", Severity.CRITICAL, this::ended),

@@ -9,20 +9,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices when the machine's clock was set, and has the router go by the new time: timeouts go by
- * another clock, but clients are told the time of day.
+ * Detects jumps of the system clock, and passes the new time to the router. Timeouts use a
+ * monotonic clock, but clients get wall-clock times.
  *
  * <p>Threads: {@link #look} belongs to one thread, {@link #jumps} may be read by all.
  */
 final class ClockWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
 
-  /** A smaller difference may come from reading both clocks. */
+  /** A smaller difference can be measurement noise. */
   private static final long JUMP_MILLIS = 100;
 
   private static final long READING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** Takes the time of day. */
+  /** Receives the wall-clock time. */
   interface Target {
     void setWallClock(long unixMillis, long nanos);
   }
@@ -33,7 +33,7 @@ final class ClockWatch {
   private long offset;
   private final AtomicLong jumps = new AtomicLong();
 
-  /** Makes a watch, and sets the target's clock. */
+  /** Also sets the target's clock. */
   ClockWatch(LongSupplier unixMillis, LongSupplier nanoTime, Target target) {
     this.unixMillis = unixMillis;
     this.nanoTime = nanoTime;
@@ -46,7 +46,7 @@ final class ClockWatch {
     target.setWallClock(millis, nanos);
   }
 
-  /** Returns how often the clock was set since the start. */
+  /** Returns the number of clock jumps since the start. */
   long jumps() {
     return jumps.get();
   }
@@ -56,7 +56,7 @@ final class ClockWatch {
     long nanos = nanoTime.getAsLong();
     long millis = unixMillis.getAsLong();
     if (nanoTime.getAsLong() - nanos > READING_NANOS_MAX) {
-      return; // Something came between: the next look will tell.
+      return; // The thread was paused between readings. The next check decides.
     }
     long jump = millis - TimeUnit.NANOSECONDS.toMillis(nanos) - offset;
     if (Math.abs(jump) > JUMP_MILLIS) {

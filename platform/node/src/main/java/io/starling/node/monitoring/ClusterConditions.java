@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What can be wrong between a node and the others of its cluster. */
+/** The alarm conditions for the other nodes of the cluster, and the links to them. */
 public final class ClusterConditions {
 
   private final ClusterNode cluster;
@@ -23,7 +23,6 @@ public final class ClusterConditions {
     this.cluster = cluster;
   }
 
-  /** Returns the conditions. */
   public static List<Condition> of(ClusterNode cluster) {
     ClusterConditions conditions = new ClusterConditions(cluster);
     List<Condition> all = new ArrayList<>();
@@ -48,7 +47,7 @@ public final class ClusterConditions {
     return absent;
   }
 
-  /** While a node joins, it has not met the others yet. */
+  /** Raises nothing while the node is joining, because it has not met the others yet. */
   private Condition condition(String name, Severity severity, Supplier<Map<String, String>> wrong) {
     return new Condition(name, severity, () -> cluster.isReady() ? wrong.get() : Map.of());
   }

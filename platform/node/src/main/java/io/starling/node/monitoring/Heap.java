@@ -10,17 +10,18 @@ import java.util.Set;
 /** How full the heap is. */
 interface Heap {
 
-  /** What the serial and the parallel collector call the pool of objects that have lived long. */
+  /** The names of the old generation in the serial and the parallel collector. */
   Set<String> SETTLING = Set.of("Tenured Gen", "PS Old Gen");
 
   /**
-   * Returns the part that was in use after the last collection, from 0 to 1, and what it has left.
+   * Returns the fraction in use, from 0 to 1: {@code settled}, plus what the last collection left
+   * in the other pools.
    */
   double live();
 
   /**
-   * Returns the part in use, with garbage, that nothing but a full collection frees, from 0 to 1.
-   * Nothing where the collector cleans up bit by bit.
+   * Returns the fraction, from 0 to 1, that the old generation uses, including garbage that only a
+   * full collection frees. It is 0 with an incremental collector.
    */
   double settled();
 

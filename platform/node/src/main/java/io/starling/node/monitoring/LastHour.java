@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The answer of {@code starling.node.last_hour}: what the node's status has said every ten seconds,
- * for plots. An hour takes 40 KB.
+ * The result of {@code starling.node.last_hour}: the node's status, sampled every ten seconds for
+ * charts. An hour takes 40 KB.
  *
  * <p>Threads: safe for all.
  */
@@ -22,7 +22,7 @@ public final class LastHour implements AutoCloseable {
   private static final int SECONDS = 10;
   private static final int SAMPLES = 360;
 
-  /** Of the status; the time is the first. */
+  /** The sampled status keys. The time must be first. */
   private static final List<String> NAMES =
       List.of(
           "time_ms",
@@ -52,13 +52,12 @@ public final class LastHour implements AutoCloseable {
   private final Deque<long[]> samples = new ArrayDeque<>();
   private final Periodic sampling = new Periodic();
 
-  /** Makes one without samples. */
   public LastHour(Supplier<Map<String, Object>> status, CallQuantiles calls) {
     this.status = status;
     this.calls = calls;
   }
 
-  /** Begins to look. */
+  /** Starts sampling. */
   public void start() {
     sampling.start("starling-last-hour", Duration.ofSeconds(SECONDS), this::look);
   }
@@ -78,7 +77,7 @@ public final class LastHour implements AutoCloseable {
     samples.addLast(sample);
   }
 
-  /** Returns the samples behind a time, the oldest first: a list for each name. */
+  /** Returns the samples after a time, oldest first, as one list per name. */
   public synchronized Map<String, List<Long>> behind(long timeMillis) {
     List<String> names = new ArrayList<>(NAMES);
     names.addAll(List.of("callee_p99_us", "router_p99_us"));

@@ -8,11 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Judges how short of memory the node is.
+ * Chooses the load-shedding stage from the heap usage.
  *
- * <p>When memory seems short, it has the garbage collected before it judges, and again now and then
- * while that lasts: collectors leave some for later, and what clients have given back since would
- * not show.
+ * <p>If memory seems low, it triggers a garbage collection before deciding, and periodically while
+ * the shortage lasts. Collectors defer work, so memory that clients have freed would not show
+ * otherwise.
  *
  * <p>Threads: {@link #look} belongs to one thread, {@link #stage} may be read by all.
  */
@@ -22,7 +22,7 @@ final class MemoryWatch {
   private static final double PERCENT = 100;
   private static final Duration BETWEEN_COLLECTIONS = Duration.ofSeconds(10);
 
-  /** What the collections that are asked for here may take of the time: a twentieth. */
+  /** Limits the collections triggered here to about a twentieth of the time. */
   private static final int TIMES_A_COLLECTION = 20;
 
   private final double refuses;
@@ -30,17 +30,17 @@ final class MemoryWatch {
   private final LongSupplier nanoTime;
   private final Consumer<Stage> relief;
 
-  /** When the last collection that was asked for had ended, and how long it took. */
+  /** When the last triggered collection ended, and how long it took. */
   private long collected;
 
   private long taken;
   private volatile Stage stage = Stage.NONE;
 
   /**
-   * Makes a watch for a node with enough memory.
+   * Creates a watch that starts without load shedding.
    *
-   * @param percent of the heap, from which on new sessions are refused; 0 for never
-   * @param relief is told each other stage, and the last one each time
+   * @param percent the heap usage at which new sessions are refused; 0 for never
+   * @param relief receives each change of stage, and the highest stage again after each collection
    */
   MemoryWatch(int percent, Heap heap, LongSupplier nanoTime, Consumer<Stage> relief) {
     this.refuses = percent / PERCENT;
@@ -50,12 +50,11 @@ final class MemoryWatch {
     this.collected = nanoTime.getAsLong() - BETWEEN_COLLECTIONS.toNanos();
   }
 
-  /** Returns what the node does about it now. */
   Stage stage() {
     return stage;
   }
 
-  /** Judges anew; to be called every second. */
+  /** Updates the stage. Call it every second. */
   void look() {
     if (refuses == 0) {
       return;
@@ -74,7 +73,7 @@ final class MemoryWatch {
     }
   }
 
-  /** The stages share what is left above the first one. */
+  /** The stages evenly divide the heap above the first threshold. */
   private Stage judge() {
     double live = heap.live();
     if (live < refuses) {

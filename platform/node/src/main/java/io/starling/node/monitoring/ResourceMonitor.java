@@ -12,8 +12,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * Looks every second whether there is much garbage, whether memory is short and whether the
- * machine's clock was set, on a thread of its own, and has the router do something about it.
+ * Checks garbage, memory pressure and clock jumps every second on its own thread, and makes the
+ * router react.
  *
  * <p>Threads: safe for all.
  */
@@ -32,9 +32,9 @@ public final class ResourceMonitor implements AutoCloseable {
           Thread.ofPlatform().daemon().name("starling-lookout").factory());
 
   /**
-   * Begins to look.
+   * Starts the checks.
    *
-   * @param memoryShort as {@link MemoryWatch} takes it
+   * @param memoryShort the threshold of {@link MemoryWatch}, in percent
    * @param administration the realm whose sessions are spared when memory is short
    */
   public ResourceMonitor(
@@ -65,12 +65,12 @@ public final class ResourceMonitor implements AutoCloseable {
             router.nodeMemory().heap() / NEGLIGIBLE_PART));
   }
 
-  /** Returns how short memory is: 0 for not at all, to 3. */
+  /** Returns the memory pressure, from 0 (none) to 3. */
   public int shortage() {
     return memory.stage().level();
   }
 
-  /** Returns how often the machine's clock was set since the start. */
+  /** Returns the number of system clock jumps since the start. */
   public long clockJumps() {
     return clock.jumps();
   }

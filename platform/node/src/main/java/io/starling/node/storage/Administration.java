@@ -70,10 +70,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The realms of a node, how they are kept, and how they are administered.
+ * A node's realms, with their storage and administration.
  *
- * <p>Threads: made and closed by the thread of the node; administrative calls have a thread each,
- * which may wait.
+ * <p>Threads: the node's thread creates and closes it. Each administrative call has its own thread,
+ * which may block.
  */
 public final class Administration implements AutoCloseable {
 
@@ -188,9 +188,9 @@ public final class Administration implements AutoCloseable {
   }
 
   /**
-   * Opens what is kept in a folder; {@link #declare} follows.
+   * Opens the store and the audit log in a data directory. Call {@link #declare} afterwards.
    *
-   * @throws NodeException when it cannot be read
+   * @throws NodeException if the directory cannot be read
    */
   static Administration open(Configuration configuration, Path data, NewDisk disk) {
     Store store = null;
@@ -224,10 +224,10 @@ public final class Administration implements AutoCloseable {
   }
 
   /**
-   * Lays the configuration over what is kept. A node that joins others does it when it has what
-   * they have, or it would undo what was changed there.
+   * Applies the configured realms to the store. A joining node must fetch the cluster's data first,
+   * or it would undo changes made there.
    *
-   * @throws NodeException when the file for the first administrator cannot be written
+   * @throws NodeException if the bootstrap token file cannot be written
    */
   public void declare() {
     lay(passwords, namedSecrets);
@@ -238,7 +238,7 @@ public final class Administration implements AutoCloseable {
     }
   }
 
-  /** Nodes of a cluster have all in common but what each notes for itself. */
+  /** A cluster replicates all entries except the node-local types. */
   private static StoreSettings settings(Configuration configuration) {
     StoreSettings settings = configuration.store().settings();
     return configuration.clusterListener() == null
@@ -257,7 +257,7 @@ public final class Administration implements AutoCloseable {
   }
 
   /**
-   * Returns what a callee or an administrator has said of a procedure; empty for nothing. May wait.
+   * Returns a procedure's description from a callee or an administrator; empty if none. May block.
    */
   public Map<?, ?> description(Uri realm, Uri procedure) {
     CallOutcome outcome = ask(realm, DESCRIBE, List.of(procedure.text()), Map.of());
@@ -278,13 +278,13 @@ public final class Administration implements AutoCloseable {
     procedures.withSecrets(named::password);
   }
 
-  /** Lays the realms of a configuration that has changed over those that are there. */
+  /** Applies the realms of a reloaded configuration. */
   public void declare(Configuration configuration, NamedSecrets named) {
     declared.announce(configuration.realmDocuments());
     lay(new Passwords(configuration.security().authentication().passwords()), named);
   }
 
-  /** Only now passwords are judged: those that are stored already stay, whatever the rules say. */
+  /** The password rules are checked only here. Stored passwords stay, even if they break them. */
   private void lay(Passwords rules, NamedSecrets named) {
     try {
       declared.lay(durable, rules, named::password);
@@ -302,7 +302,6 @@ public final class Administration implements AutoCloseable {
     return Files.isDirectory(path) ? path : Files.createDirectory(path, OwnerOnly.folder());
   }
 
-  /** Returns the realms. */
   public SecurityDirectory directory() {
     return directory;
   }
@@ -317,29 +316,28 @@ public final class Administration implements AutoCloseable {
         new Condition("store_quota_reached", Condition.Severity.WARNING, quota::nearlyFull));
   }
 
-  /** Returns what users who do not exist are made from. */
+  /** Returns the secret from which decoys for unknown users are derived. */
   public LoginSecret loginSecret() {
     return loginSecret;
   }
 
-  /** Keeps what belongs to realms and is none of their objects. */
+  /** Returns the store for a realm's other entries, such as keys and tickets. */
   public SecretStore secrets() {
     return secrets;
   }
 
-  /** Access tokens that have ended early. */
+  /** Returns the access tokens that were revoked before their expiry. */
   public RevokedTokens revokedTokens() {
     return revoked;
   }
 
-  /** Returns the tickets of users. */
   public Tickets tickets() {
     return tickets;
   }
 
   /**
-   * Tells somebody the names of users whose credentials have changed, or are of no use any more:
-   * sessions that were opened with them are to be forgotten.
+   * Reports the users whose credentials may have changed or become invalid, so that the listener
+   * can drop sessions that were opened with them.
    */
   public void onOtherCredentials(Consumer<String> forget) {
     directory.onChange(
@@ -351,7 +349,6 @@ public final class Administration implements AutoCloseable {
     tickets().onRevoked(ticket -> forget.accept(ticket.authid()));
   }
 
-  /** Tells somebody of realms that are gone. */
   public void onRealmRemoved(Consumer<Uri> forget) {
     directory.onChange(
         change -> {
@@ -361,7 +358,7 @@ public final class Administration implements AutoCloseable {
         });
   }
 
-  /** Returns the realm whose administrators administer all. */
+  /** Returns the realm whose administrators manage all realms. */
   public Uri masterRealm() {
     return masterRealm;
   }
@@ -370,12 +367,12 @@ public final class Administration implements AutoCloseable {
     return masterAccess;
   }
 
-  /** Returns what changes the directory, and stores the result. */
+  /** Returns the writer that changes the directory and stores the result. */
   public Changes changes() {
     return durable;
   }
 
-  /** Takes better stored forms of passwords. */
+  /** Returns the callback that stores upgraded password hashes. */
   RecordUpgrade recordUpgrade() {
     return (realm, username, expected, improved) ->
         durable.call(draft -> draft.restatePasswords(realm, username, expected, improved));
@@ -385,29 +382,27 @@ public final class Administration implements AutoCloseable {
     return backups;
   }
 
-  /** Returns the procedures of administration. */
   public AdminProcedures procedures() {
     return procedures;
   }
 
-  /** Returns how the first administrator gets in. */
+  /** Returns the first administrator's login. */
   public Bootstrap bootstrap() {
     return bootstrap;
   }
 
-  /** Publishes changes by a router, and asks it about sessions. */
+  /** Connects the router, which publishes change events and answers queries about sessions. */
   public void follow(Router router) {
     asked.complete(router);
     durable.followClocks(() -> router.clockOffsets().getMax());
     witnesses.add(new ActEvents(router, masterRealm));
   }
 
-  /** Returns who this node is, for as long as its data are kept. */
+  /** Returns this node's id, which lasts as long as its data. */
   public UUID nodeId() {
     return store.self().node();
   }
 
-  /** Returns what is kept. */
   public Store store() {
     return store;
   }
@@ -422,17 +417,17 @@ public final class Administration implements AutoCloseable {
     return values;
   }
 
-  /** Returns what administrators upload in parts. */
+  /** Returns the documents that administrators upload in parts. */
   public Uploads uploads() {
     return uploads;
   }
 
-  /** Returns how many acts are missing in the audit log. */
+  /** Returns the number of actions missing from the audit log. */
   public long auditFailures() {
     return auditing == null ? 0 : auditing.failures();
   }
 
-  /** Lets calls that have begun end, and closes all. */
+  /** Waits for running calls, and closes the audit log and the store. */
   @Override
   public void close() {
     asked.cancel(false); // After a failed start, a call would wait for the router forever.
@@ -452,7 +447,7 @@ public final class Administration implements AutoCloseable {
     }
   }
 
-  /** Returns the tickets of users, with the keys that they are signed with. */
+  /** Opens the users' tickets and their signing keys. */
   private static Tickets openTickets(
       SecuritySettings security, SecurityDirectory directory, SecretStore secrets, Clock clock) {
     return new Tickets(
@@ -465,7 +460,7 @@ public final class Administration implements AutoCloseable {
         clock);
   }
 
-  /** Less than for others, since documents take several times as much when they are read. */
+  /** The default is small, because documents take several times their size when parsed. */
   private static long uploadSize(LimitSettings limits) {
     long said = limits.uploadSize().bytes();
     return said == 0 ? Runtime.getRuntime().maxMemory() / 16 : said;
