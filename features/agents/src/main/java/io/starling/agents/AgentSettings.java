@@ -98,7 +98,6 @@ public record AgentSettings(
                     + " that you choose.")
         Map<String, ToolServerSettings> servers) {
 
-  /** Copies the collections. */
   public AgentSettings {
     undescribed = List.copyOf(undescribed);
     servers = Map.copyOf(servers);

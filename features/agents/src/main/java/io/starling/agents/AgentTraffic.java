@@ -60,7 +60,6 @@ public final class AgentTraffic {
     counters.computeIfAbsent(known(method), name -> new LongAdder()).increment();
   }
 
-  /** Returns the request counts by method. */
   public Map<String, Long> requests() {
     return sums(requests);
   }

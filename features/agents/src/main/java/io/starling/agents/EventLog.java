@@ -48,7 +48,6 @@ final class EventLog {
     this.all = all;
   }
 
-  /** Extracts the stream name from an event id. */
   static String nameIn(String eventId) {
     int dash = eventId.lastIndexOf('-');
     return dash < 0 ? eventId : eventId.substring(0, dash);

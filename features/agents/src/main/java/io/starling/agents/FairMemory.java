@@ -36,7 +36,6 @@ final class FairMemory {
     all -= bytes;
   }
 
-  /** Returns the bytes reserved by all clients. */
   synchronized long taken() {
     return all;
   }

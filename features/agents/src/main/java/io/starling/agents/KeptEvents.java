@@ -37,13 +37,11 @@ final class KeptEvents {
     forgotten.forEach(EventLog::forget);
   }
 
-  /** Releases the bytes recorded for a stream. */
   synchronized void remove(EventLog stream) {
     Long its = sizes.remove(stream);
     size -= its == null ? 0 : its;
   }
 
-  /** Returns the total buffered bytes. */
   synchronized long size() {
     return size;
   }

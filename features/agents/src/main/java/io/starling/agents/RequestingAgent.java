@@ -16,7 +16,6 @@ abstract class RequestingAgent implements Conversation {
 
   final AgentRequest agentRequest;
 
-  /** The request's {@code _meta} parameter. */
   final Map<String, @Nullable Object> meta;
 
   private final @Nullable Object progressToken;

@@ -48,7 +48,6 @@ final class WatchList implements AutoCloseable {
     }
   }
 
-  /** Releases the reserved memory. */
   @Override
   public synchronized void close() {
     isClosed = true;

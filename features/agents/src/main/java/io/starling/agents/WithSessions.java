@@ -75,7 +75,6 @@ final class WithSessions {
 
   // -------------------------------------------------------------------------------- messages
 
-  /** Handles a client's request, notification or response. */
   void serve(AgentRequest agentRequest, RpcMessage message) {
     Object id = message.id();
     String method = message.method();

@@ -85,7 +85,6 @@ final class Catalog {
     return uri != null && offered.names.isUriOf(uri, resource);
   }
 
-  /** Returns the resource templates, by URI template. */
   Map<String, Offer> templates() {
     return templates;
   }

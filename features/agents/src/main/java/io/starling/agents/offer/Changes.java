@@ -41,7 +41,6 @@ public final class Changes {
     this.catalogs = catalogs;
   }
 
-  /** Returns how many agents follow changes now. */
   public int followers() {
     return followers.get();
   }

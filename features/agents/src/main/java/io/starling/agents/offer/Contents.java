@@ -29,7 +29,6 @@ final class Contents {
     return Description.value(outcome.args(), outcome.kwargs());
   }
 
-  /** Returns a value as a content block. */
   static Map<String, Object> block(@Nullable Object value, Offer of) {
     String mediaType = of.description.mediaType();
     if (value instanceof byte[] octets) {
@@ -47,7 +46,6 @@ final class Contents {
     return Map.of("type", "resource", "resource", resource(value, of, "result:" + of.uri));
   }
 
-  /** Returns a value as the content of a resource. */
   static Map<String, Object> resource(@Nullable Object value, Offer of, String uri) {
     String mediaType = of.description.mediaType();
     Map<String, Object> resource = new LinkedHashMap<>();

@@ -24,13 +24,11 @@ public interface Conversation {
   /** Returns the memory share that call results are charged to. */
   ValueMemory.Share memory();
 
-  /** Returns the client's MCP capabilities. */
   Map<String, ?> capabilities();
 
   /** Returns the progress token, or null if the client wants no progress. */
   @Nullable Object progressToken();
 
-  /** Returns whether the client wants log messages of a level. */
   boolean wantsLog(String level);
 
   /** Sends a notification before the response. */

@@ -73,12 +73,10 @@ final class Offer {
     return typed;
   }
 
-  /** Validates arguments, and returns the violations. */
   List<String> argumentFaults(Map<String, ?> given) {
     return arguments == null ? List.of() : arguments.faults(given);
   }
 
-  /** Validates a result, and returns the violations. */
   List<String> resultFaults(@Nullable Object value) {
     return result == null ? List.of() : result.faults(value);
   }

@@ -43,7 +43,6 @@ public final class Watched {
     return resources.size();
   }
 
-  /** Returns a snapshot of the watched URIs. */
   public synchronized Set<String> uris() {
     return Set.copyOf(resources.keySet());
   }

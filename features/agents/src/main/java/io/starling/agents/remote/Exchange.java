@@ -44,7 +44,6 @@ final class Exchange {
     this.id = id;
   }
 
-  /** Returns the JSON-RPC request id. */
   long id() {
     return id;
   }
@@ -108,7 +107,6 @@ final class Exchange {
     return isAnswer(message) && (terms.session() == null || response.status() != NOT_FOUND);
   }
 
-  /** Converts a JSON-RPC error message to an exception. */
   static RpcException refusal(Map<?, ?> message, int status) {
     Map<String, @Nullable Object> error = Untyped.dict(message.get("error"));
     int code = error.get("code") instanceof Number number ? number.intValue() : 0;

@@ -71,7 +71,6 @@ record MirroredArguments(Map<String, List<String>> paths) {
         + Subschemas.of(schema).values().stream().mapToInt(MirroredArguments::count).sum();
   }
 
-  /** Returns the headers of a call. */
   Map<String, String> headers(Map<String, ?> arguments) {
     Map<String, String> headers = new LinkedHashMap<>();
     paths.forEach(

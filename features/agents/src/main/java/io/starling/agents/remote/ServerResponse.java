@@ -271,7 +271,6 @@ final class ServerResponse implements AnswerReader {
     return status;
   }
 
-  /** Waits for the complete response. */
   Upstreams.Response response() {
     return joined(answer);
   }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 record Terms(String version, @Nullable String session, boolean tellsOfTools) {
 
-  /** The header that names the session of a request. */
   static final String SESSION = "Mcp-Session-Id";
 
   /** The stateless terms, which are tried first. */
@@ -27,7 +26,6 @@ record Terms(String version, @Nullable String session, boolean tellsOfTools) {
     return version.equals(Versions.STATELESS);
   }
 
-  /** Returns the version and session headers for a request. */
   HttpHeaders headers() {
     HttpHeaders headers = new DefaultHttpHeaders();
     if (!version.isEmpty()) {

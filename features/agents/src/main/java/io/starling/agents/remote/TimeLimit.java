@@ -10,7 +10,6 @@ import java.time.Duration;
  */
 record TimeLimit(long end) {
 
-  /** Returns the deadline that is {@code time} from now. */
   static TimeLimit of(Duration time) {
     return new TimeLimit(System.nanoTime() + time.toNanos());
   }
@@ -20,7 +19,6 @@ record TimeLimit(long end) {
     return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
   }
 
-  /** Caps a duration at the remaining time. */
   Duration atMost(Duration time) {
     Duration left = left();
     return left.compareTo(time) < 0 ? left : time;

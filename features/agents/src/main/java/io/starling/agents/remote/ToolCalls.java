@@ -53,12 +53,10 @@ final class ToolCalls {
     this.places = new Semaphore(settings.calls());
   }
 
-  /** Returns the number of calls so far. */
   long count() {
     return calls.sum();
   }
 
-  /** Returns the number of failed calls. */
   long errors() {
     return errors.sum();
   }

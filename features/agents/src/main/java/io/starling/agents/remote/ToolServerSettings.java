@@ -64,7 +64,6 @@ public record ToolServerSettings(
                     + " does not use the server.")
         int tools) {
 
-  /** Validates the URL. */
   public ToolServerSettings {
     headers = Map.copyOf(headers);
     try {

@@ -66,12 +66,10 @@ public final class RpcException extends RuntimeException {
     return new RpcException(METHOD_NOT_FOUND, 404, "Method not found: " + method, null);
   }
 
-  /** Returns the JSON-RPC error code. */
   public int code() {
     return code;
   }
 
-  /** Returns the HTTP status. */
   public int status() {
     return status;
   }

@@ -6,7 +6,6 @@ import java.util.Map;
 /** The supported MCP versions, and the node's name in MCP. */
 public final class Versions {
 
-  /** The version without sessions. */
   public static final String STATELESS = "2026-07-28";
 
   /** The versions with sessions, newest first. */
@@ -16,7 +15,6 @@ public final class Versions {
   public static final List<String> ALL =
       List.of(STATELESS, "2025-11-25", "2025-06-18", "2025-03-26");
 
-  /** The header that names the version of a request. */
   public static final String HEADER = "MCP-Protocol-Version";
 
   private Versions() {}
