@@ -56,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class IncomingFlow {
 
-  /** What a connection can hold even if the realm's memory budget is used up. */
+  /** The bytes that a connection can hold even if the realm's memory budget is used up. */
   static final int GUARANTEED_BYTES = 32 << 10;
 
   private static final int READ_AHEAD_BYTES = 2 << 20;
@@ -81,7 +81,7 @@ final class IncomingFlow {
     /** The message as the broker has sent it; null if it cannot be read. */
     @Nullable MqttMessage received;
 
-    /** What is still to be published; null when the message only needs its acknowledgement. */
+    /** The event still to publish; null when the message only needs its acknowledgement. */
     @Nullable IngressEvent event;
 
     @Nullable Uri deadLetterTopic;
@@ -115,7 +115,7 @@ final class IncomingFlow {
   private final Backoff.Retries retries = AFTER_REFUSAL.start(new Random());
   private long held;
 
-  /** What is reserved for the packet that is being read. */
+  /** The bytes reserved for the packet that is being read. */
   private long arriving;
 
   private boolean isPublishing;
@@ -312,7 +312,7 @@ final class IncomingFlow {
     wake.run();
   }
 
-  /** Takes the router's answer for a message, and returns why it has to wait, or null. */
+  /** Applies the router's answer for a message, and returns why it has to wait, or null. */
   private @Nullable String settle(Unacknowledged message, @Nullable Uri error) {
     IngressEvent event = Objects.requireNonNull(message.event);
     String earlier = message.failure;

@@ -52,7 +52,7 @@ public enum BrokerCode {
   SUBSCRIPTION_IDENTIFIERS_NOT_SUPPORTED(0xA1, MESSAGE),
   WILDCARD_SUBSCRIPTIONS_NOT_SUPPORTED(0xA2, MESSAGE);
 
-  /** What is at fault. */
+  /** The cause of a refusal. */
   public enum Fault {
     /** The same message or filter would be refused again. */
     MESSAGE,

@@ -13,7 +13,7 @@ public sealed interface BrokerPacket {
       implements BrokerPacket {}
 
   /**
-   * What a broker accepts. MQTT 3.1.1 cannot announce limits, so it gets the defaults of MQTT 5.
+   * A broker's limits. MQTT 3.1.1 cannot announce any, so it gets the defaults of MQTT 5.
    *
    * @param keepAlive in seconds; 0 if the broker accepts the client's
    */

@@ -26,7 +26,7 @@ public record BrokerReason(int code, @Nullable String text, @Nullable String ser
     return code >= ReasonCode.FIRST_FAILURE;
   }
 
-  /** Returns what a refusal or a disconnection blames. */
+  /** Returns the cause of a refusal or a disconnection. */
   public BrokerCode.Fault fault() {
     BrokerCode known = BrokerCode.of(code);
     return known == null ? BrokerCode.Fault.UNKNOWN : known.fault();

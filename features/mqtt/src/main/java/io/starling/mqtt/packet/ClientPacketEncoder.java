@@ -58,7 +58,7 @@ public record ClientPacketEncoder(Version version) {
   }
 
   /** Appends SUBSCRIBE for one filter. MQTT 3.1.1 has no option but the QoS. */
-  @SuppressWarnings("EnumOrdinal") // The order is that of the specification.
+  @SuppressWarnings("EnumOrdinal") // The constants follow the specification's order.
   public void subscribe(ByteBuf out, int packetId, Packet.Subscription subscription) {
     Packet.SubscriptionOptions options = subscription.options();
     int more =

@@ -3,7 +3,7 @@ package io.starling.mqtt.packet;
 /**
  * A message on its way to one client.
  *
- * @param qos at most that of the message
+ * @param qos at most the message's QoS
  * @param subscriptionIds the identifiers of the matching subscriptions
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.

@@ -33,7 +33,7 @@ public enum PacketType {
   }
 
   /** Returns the first byte of a packet of this type. PUBLISH adds its own flags. */
-  @SuppressWarnings("EnumOrdinal") // The order is that of the specification.
+  @SuppressWarnings("EnumOrdinal") // The constants follow the specification's order.
   public int firstByte() {
     return ordinal() << 4 | flags;
   }

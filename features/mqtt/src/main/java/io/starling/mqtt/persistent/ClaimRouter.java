@@ -26,7 +26,7 @@ final class ClaimRouter {
 
   private static final int CLAIMS_PER_MESSAGE = 10_000;
 
-  /** What has become of a claim. */
+  /** The outcome of a claim. */
   enum Result {
     /** No other node has an older connection, and this node has the session's state. */
     LOCATED,
@@ -67,7 +67,7 @@ final class ClaimRouter {
   private final ReportedWills reportedWills;
   private final List<Closing> closing = new ArrayList<>();
 
-  // What is still to be sent to each node. Releases wait for the next registration.
+  // The unsent claims for each node. Releases wait for the next registration.
   private final Map<String, List<Claim>> registrations = new HashMap<>();
   private final Map<String, List<Claim>> releases = new HashMap<>();
   private final Map<String, List<Claim>> takeovers = new HashMap<>();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Remembers the claims that went to all nodes, so that a replaced connection's will is void. */
 public final class Claims {
 
-  /** Is far longer than the cluster needs to notice a dead node and publish its wills. */
+  /** Far longer than the cluster needs to notice a dead node and publish its wills. */
   static final long VOIDING_MILLIS = 120_000;
 
   /** While a claim voids wills on any node, all nodes know that it was announced. */
@@ -75,7 +75,7 @@ public final class Claims {
     }
   }
 
-  /** Forgets the earlier claims to an id, even if they arrive later. */
+  /** Discards the earlier claims to an id, even if they arrive later. */
   void forgetBefore(PeerMessage.Claim claim) {
     Recent known = byId.get(claim.id());
     if (known == null || known.claim().stamp() < claim.stamp()) {

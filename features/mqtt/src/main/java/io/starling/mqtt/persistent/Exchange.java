@@ -41,7 +41,7 @@ final class Exchange {
   }
 
   /**
-   * What one run of the exchange has produced.
+   * The output of one run of the exchange.
    *
    * @param lease covers the messages that were loaded, including those that were not sent
    */
@@ -88,7 +88,7 @@ final class Exchange {
 
   private final PacketIds ids = new PacketIds(open::containsKey);
 
-  /** What the previous connection left unfinished, until it has been sent again. */
+  /** The previous connection's unfinished messages, until they have been sent again. */
   private final Queue<Sent> unrepeated = new ArrayDeque<>(0);
 
   private DeliveryMemory.@Nullable Lease leased;
@@ -304,7 +304,7 @@ final class Exchange {
     save();
   }
 
-  /** Takes messages from the queue, and returns what it must be called again after. */
+  /** Takes messages from the queue, and returns what to wait for before the next call. */
   Wait fill() {
     adoptStaleIds();
     if (!isRequested) {

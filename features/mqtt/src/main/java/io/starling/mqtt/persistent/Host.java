@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What the session store needs from its node. */
+/** The services that the session store needs from its node. */
 public interface Host extends Environment {
 
   /** Returns the pool for sessions and queue indexes. */
@@ -54,7 +54,7 @@ public interface Host extends Environment {
     return user != null && historyOf(owner.realm(), user).isNewerThan(owner.userCreatedMillis());
   }
 
-  /** Returns what has become of an owner's user. An owner without a user is current. */
+  /** Returns the status of an owner's user. An owner without a user is current. */
   default UserStatus userStatus(Owner owner) {
     String user = owner.user();
     return user == null

@@ -200,8 +200,8 @@ public final class Intake {
   }
 
   /**
-   * Returns the ids of the matching sessions and groups, sorted and each once. The routes are those
-   * of all incarnations of the realm.
+   * Returns the ids of the matching sessions and groups, sorted and distinct. The routes cover all
+   * incarnations of the realm.
    */
   private long[] match(Publication publication) {
     SessionTable.RealmSessions realm = replica.table().realms().get(publication.realm());

@@ -24,12 +24,12 @@ public record Publication(
     boolean followsEvents,
     @Nullable Sender sender) {
 
-  /** Returns what is stored with the message. */
+  /** Returns the metadata that is stored with the message. */
   public Provenance provenance() {
     return Provenance.of(id, receivers).followingEvents(followsEvents);
   }
 
-  /** Returns what the message counts against limits, in bytes. */
+  /** Returns the message's size for quotas, in bytes. */
   public int size() {
     return message.memory() + provenance().memory();
   }
@@ -41,7 +41,7 @@ public record Publication(
    */
   public record Sender(Attachment attachment, int packetId, boolean isDuplicate) {}
 
-  /** What became of a publication. */
+  /** The outcome of a publication. */
   public enum Result {
     /** It is committed to all queues that have room, or matches none. */
     STORED,

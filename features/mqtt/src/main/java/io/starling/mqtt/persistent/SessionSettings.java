@@ -72,7 +72,6 @@ public record SessionSettings(
                     + " member.")
         GroupOrder groupOrder) {
 
-  /** The defaults. */
   public static final SessionSettings DEFAULT = Schema.defaults(SessionSettings.class);
 
   /** What happens to a message for a full queue. */

@@ -41,7 +41,7 @@ final class Departure extends Timer {
     session.link().execute(this::begin);
   }
 
-  /** Returns what a client is told when the store closes its connection. */
+  /** Returns the reason to send to a client whose connection the store closes. */
   static Outcome outcomeOf(Client.Eviction reason) {
     return switch (reason) {
       case TAKEN_OVER, SUPERSEDED ->

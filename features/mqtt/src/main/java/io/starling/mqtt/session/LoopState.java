@@ -12,7 +12,7 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the MQTT sessions of one loop share.
+ * The shared state of one loop's MQTT sessions.
  *
  * <p>Threads: belongs to one loop.
  */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the MQTT connections of a node share.
+ * The shared state of a node's MQTT connections.
  *
  * <p>Threads: safe for all.
  */
@@ -52,7 +52,7 @@ public final class MqttService {
     return realms.values();
   }
 
-  /** Returns what queues publications for persistent sessions and groups. */
+  /** Returns the outlet that queues publications for persistent sessions and groups. */
   public SessionOutlet outlet() {
     return outlet;
   }

@@ -77,7 +77,7 @@ final class MqttSession extends PacketConnection {
   private @Nullable StoredSubscriptions stored;
   private @Nullable PersistentSession persistent;
 
-  /** Who waits for the router's answer to a request other than PUBLISH. */
+  /** The callbacks for the router's answers to requests other than PUBLISH. */
   private @Nullable LongMap<Consumer<Message>> awaited;
 
   MqttSession(StreamLink link, MqttRealm realm, LoopState loop) {

@@ -60,7 +60,6 @@ public record MqttSettings(
         WideSubscriptions wideSubscriptions,
     @Key(doc = "Persistent sessions and shared subscriptions.") SessionSettings sessions) {
 
-  /** The defaults. */
   public static final MqttSettings DEFAULT = Schema.defaults(MqttSettings.class);
 
   /** What happens to a subscription that the client's grants allow only in part. */

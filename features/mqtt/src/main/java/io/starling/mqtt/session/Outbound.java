@@ -73,7 +73,7 @@ final class Outbound {
   /** The acknowledgement that each packet identifier waits for. */
   private @Nullable LongMap<PacketType> inFlight;
 
-  /** What the acknowledgements of groups' messages trigger, by packet identifier. */
+  /** The callbacks for the acknowledgements of groups' messages, by packet identifier. */
   private @Nullable LongMap<Runnable> onAcknowledged;
 
   private @Nullable ArrayDeque<Queued> queue;
@@ -367,7 +367,7 @@ final class Outbound {
     session.handle().dropped(message.topic().uri(), event, fate);
   }
 
-  /** The client has disconnected in good order, so it got or declined what was sent. */
+  /** The client has disconnected normally, so it received or declined the messages in flight. */
   void forgetInFlight() {
     inFlight = null;
   }

@@ -129,8 +129,8 @@ final class Subscriptions {
   }
 
   /**
-   * Returns what to ask for if a pattern is refused, or null. A grant on the prefix {@code a.}
-   * allows {@code a/#}, but without the parent topic {@code a}.
+   * Returns the fallback for a refused pattern, or null. A grant on the prefix {@code a.} allows
+   * {@code a/#}, but without the parent topic {@code a}.
    */
   @Nullable TopicFilter secondChoice(TopicFilter pattern) {
     TopicFilter narrower = pattern.withoutParent();

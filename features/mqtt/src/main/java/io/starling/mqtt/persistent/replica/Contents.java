@@ -32,7 +32,7 @@ final class Contents {
 
   private static final long REQUESTED_BYTES_MAX = 4 << 20;
 
-  /** Contents that nobody waits for yet are fetched only below this load. */
+  /** Prefetching happens only while fewer bytes than this are requested. */
   private static final long SPARE_BYTES = 1 << 20;
 
   private static final int READ_AHEAD_MESSAGES = 32;
@@ -172,7 +172,7 @@ final class Contents {
     if (isAwaited && !content.isAwaited) {
       content.isAwaited = true;
       if (content.asked == null && !unrequested.contains(content)) {
-        ask(content); // It was read ahead in vain.
+        ask(content); // The prefetch found nothing.
       }
     }
     request();

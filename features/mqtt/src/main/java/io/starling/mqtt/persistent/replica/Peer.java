@@ -30,7 +30,7 @@ final class Peer {
 
     long sentProbe;
 
-    /** The position that the peer was last told. */
+    /** The position last reported to the peer. */
     VersionVector reported = VersionVector.EMPTY;
 
     /** After a pause: how many messages a fresh status confirms, and then that status's vector. */
@@ -79,7 +79,7 @@ final class Peer {
   private Round round = new Round(0);
   private long origin;
 
-  /** What the peer has reported last, in any round. */
+  /** The peer's last reported zone, from any round. */
   private String zone = "";
 
   private long heardMillis;
@@ -129,7 +129,9 @@ final class Peer {
     return isWaiting ? environment.uptimeMillis() - heardMillis : 0;
   }
 
-  /** Returns whether the peer has had so long to answer, not counting a backlog on the link. */
+  /**
+   * Returns whether the peer has not answered within a time, not counting a backlog on the link.
+   */
   boolean hasMissedDeadline(long millis) {
     long waited = silentMillis();
     if (waited < millis / 2) {
@@ -170,7 +172,7 @@ final class Peer {
     return round.hasSessions && round.freshAfter == 0 && round.toCatchUp.size() == 0;
   }
 
-  /** Asks what the peer has now. The claims that this node has missed precede the answer. */
+  /** Asks for the peer's position. The claims that this node has missed precede the answer. */
   void catchUp() {
     round.freshAfter = round.sent + 1;
     ping();

@@ -6,7 +6,7 @@ import io.starling.mqtt.persistent.state.VersionVector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the session stores of two nodes send to each other. */
+/** The messages between the session stores of two nodes. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public sealed interface PeerMessage
     permits ClaimMessage,
@@ -83,7 +83,7 @@ public sealed interface PeerMessage
   /** Answers {@link Fetch}. The content is null if the sender lacks it. */
   record Fetched(long origin, long sequence, @Nullable Content content) implements PeerMessage {}
 
-  /** What a member did with a group's message. */
+  /** A member's result for a group's message. */
   enum Verdict {
     RETURNED,
     DONE,

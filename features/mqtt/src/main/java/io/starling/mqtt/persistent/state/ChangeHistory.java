@@ -32,7 +32,7 @@ public final class ChangeHistory {
     }
   }
 
-  /** Forgets all periods, because the table's position has advanced without any changes. */
+  /** Drops all periods, because the table's position has advanced without any changes. */
   public void clear() {
     starts.clear();
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is stored of a queued message.
+ * The stored part of a queued message.
  *
  * @param subscriptionIds not null if the message is for one client, and its QoS and retain flag are
  *     final. Otherwise the client's subscriptions determine these when the message is sent
@@ -25,7 +25,7 @@ public record Content(
     return subscriptionIds != null;
   }
 
-  /** Returns what the message counts against limits, in bytes. */
+  /** Returns the message's size for quotas, in bytes. */
   public int size() {
     return message.memory() + provenance.memory();
   }

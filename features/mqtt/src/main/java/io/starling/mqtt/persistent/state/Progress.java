@@ -18,19 +18,19 @@ public record Progress(
   /** The progress of a session that has exchanged nothing. */
   public static final Progress NONE = new Progress(0, 0, List.of(), Set.of(), Receipts.NONE);
 
-  /** What a message to the client waits for. */
+  /** The acknowledgement that a sent message waits for. */
   public enum Step {
     PUBACK,
     PUBREC,
     PUBCOMP,
-    /** Nothing. It leaves the queue when all earlier messages of its origin are done. */
+    /** None. It leaves the queue when all earlier messages of its origin are done. */
     DONE
   }
 
   /** The state of one message to the client. */
   public record Flight(long origin, long sequence, int packetId, Step step) {}
 
-  /** Makes the record compact. */
+  /** Copies the collections to save memory. */
   public Progress {
     flights = List.copyOf(flights);
     staleIds = Set.copyOf(staleIds);

@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a queued message keeps of its publication in the router. A session's user never changes, but
- * the user's role can, so the role lists are checked again at delivery.
+ * The router's metadata for a queued message. A session's user never changes, but the user's role
+ * can, so the role lists are checked again at delivery.
  *
  * @param publication the publication's id, or 0 if it is unknown
  * @param eligibleRoles null if all roles are eligible

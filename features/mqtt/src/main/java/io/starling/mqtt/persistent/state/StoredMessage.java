@@ -23,7 +23,7 @@ public final class StoredMessage {
    *
    * @param stamp orders the messages of different origins
    * @param millis when the message was published
-   * @param size what the message counts against limits, in bytes
+   * @param size the message's size for quotas, in bytes
    */
   public StoredMessage(
       String realm, long origin, long sequence, long stamp, long millis, int size) {
@@ -60,7 +60,7 @@ public final class StoredMessage {
     return millis;
   }
 
-  /** Returns what the message counts against limits, in bytes. */
+  /** Returns the message's size for quotas, in bytes. */
   public int size() {
     return size;
   }

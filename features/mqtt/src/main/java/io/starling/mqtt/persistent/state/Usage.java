@@ -8,7 +8,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sessions of a realm or of all realms take.
+ * The resource usage of the sessions of one realm, or of all realms.
  *
  * <p>Threads: one thread writes, and all can read.
  */
