@@ -1,5 +1,5 @@
 /**
- * Joins realms with those of other clusters, or of other WAMP routers.
+ * Bridges realms to other clusters, or to other WAMP routers.
  *
  * <p>Start here: {@link io.starling.bridge.BridgeFeature}.
  */

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a change of a bridge means for its durable entries: where they start afterwards, and which
+ * The effect of an edit on a bridge's durable entries: where they start afterwards, and which
  * waiting events it discards.
  */
 record BridgeEdit(Bridges bridges, SecurityDirectory directory, Edit<StoredBridge> edit) {

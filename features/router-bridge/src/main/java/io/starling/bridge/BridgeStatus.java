@@ -40,7 +40,7 @@ final class BridgeStatus {
     this.answers = bridges.reports().ask();
   }
 
-  /** Returns what this node reports about a span; null if it is not among the running ones. */
+  /** Returns this node's report on a span; null if the span is not running here. */
   static @Nullable Map<String, @Nullable Object> columns(List<Span> spans, SpanId id, String node) {
     Span span = spans.stream().filter(it -> it.id().equals(id)).findAny().orElse(null);
     if (span == null) {

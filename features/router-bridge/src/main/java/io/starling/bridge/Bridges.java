@@ -321,7 +321,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     return all;
   }
 
-  /** Returns what is wrong with stored documents, by the name of their bridge. */
+  /** Returns the problems of stored documents, by the name of their bridge. */
   Map<String, String> problems() {
     return new TreeMap<>(problems);
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One search that moves an outgoing entry's position past the events that it does not forward, such
- * as those of other topics. A subscription reports a position only with an event, so the history
+ * as other topics' events. A subscription reports a position only with an event, so the history
  * would keep all those events for a quiet entry.
  *
  * <p>Threads: the router calls the reader's methods from one thread at a time.

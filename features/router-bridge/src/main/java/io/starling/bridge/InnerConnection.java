@@ -34,9 +34,9 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection of the Java client to the router of this process, which hands messages over.
+ * An in-process connection from the Java client to this node's router.
  *
- * <p>Threads: all on the loop of its {@link LocalClient}, which is that of the Java client, too.
+ * <p>Threads: confined to the loop of its {@link LocalClient}, which the Java client also uses.
  */
 final class InnerConnection implements Connector, Transport, LocalClient.Receiver {
 
@@ -111,8 +111,7 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
     return router;
   }
 
-  // ------------------------------------------------------------------------------ what the client
-  // does
+  // ------------------------------------------------------------------------ called by the client
 
   @Override
   public void connect(TransportListener client) {
@@ -173,8 +172,7 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
     return Collections.unmodifiableMap(parser.kwargs(payload, new ValueBound()));
   }
 
-  // ------------------------------------------------------------------------------ what the router
-  // says
+  // ------------------------------------------------------------------------ called by the router
 
   @Override
   public boolean wantsReceiverLists() {

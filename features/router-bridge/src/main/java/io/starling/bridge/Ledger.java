@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node counts for one realm of a bridge, across reconnects, pauses and edits.
+ * A node's counters for one realm of a bridge, across reconnects, pauses and edits.
  *
  * <p>Threads: safe for all.
  */
@@ -26,7 +26,7 @@ final class Ledger {
   private final RealmStore realms;
   private final Subject subject;
 
-  /** Holds the losses that a realm's deletion has caused. The realm's own counts go with it. */
+  /** Holds the losses caused by a realm's deletion, which removes the realm's own counts. */
   private final Subject afterDeletion;
 
   private final Traffic out;
@@ -43,12 +43,12 @@ final class Ledger {
     this.in = new Traffic(realms.losses(), subject);
   }
 
-  /** Returns the counts of what goes to the remote side. */
+  /** Returns the counters for traffic to the remote side. */
   Traffic out() {
     return out;
   }
 
-  /** Returns the counts of what comes from the remote side. */
+  /** Returns the counters for traffic from the remote side. */
   Traffic in() {
     return in;
   }

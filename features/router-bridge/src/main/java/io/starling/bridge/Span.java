@@ -85,7 +85,7 @@ final class Span {
   /** How often a quiet entry passes other events, unless a full history would wait for it. */
   private static final Duration IDLE_PERIOD = Duration.ofMinutes(1);
 
-  /** What all spans of a node use. */
+  /** The services that a node's spans share. */
   record Services(
       SecurityDirectory directory,
       Messaging messaging,

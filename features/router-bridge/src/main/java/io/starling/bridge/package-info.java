@@ -1,12 +1,12 @@
 /**
- * Bridges to other clusters. A document says which topics and procedures cross. For each of its
- * realms, one node of the cluster has a {@link io.starling.bridge.Span}: a client with one end in
- * the realm here and the other in the realm there.
+ * Bridges to other clusters. A document lists the topics and procedures to forward. For each of its
+ * realms, one node of the cluster runs a {@link io.starling.bridge.Span}, which has a session in
+ * the local realm and one in the remote realm.
  *
  * <p>Start here: {@link io.starling.bridge.BridgeFeature}, {@link io.starling.bridge.Span}.
  *
- * <p>Threads: each span has a virtual thread of its own, which may wait. What crosses is handed on
- * by the event loop that it has come on.
+ * <p>Threads: each span has its own virtual thread, which may block. A message is forwarded by the
+ * event loop that received it.
  */
 @NullMarked
 package io.starling.bridge;

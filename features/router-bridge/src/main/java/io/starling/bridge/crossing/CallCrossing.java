@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has procedures of one end called at the other, where it is a callee of last resort.
+ * Forwards calls to the other end, by registering at this end as a callee of last resort.
  *
  * <p>Threads: safe for all.
  */
@@ -37,7 +37,6 @@ public final class CallCrossing implements Crossing {
   private final MemoryAccount account;
   private final EntryPermission remote;
 
-  /** Makes one that has not begun. */
   public CallCrossing(Way way, MemoryAccount account) {
     this.account = account;
     this.way = way;
@@ -45,8 +44,8 @@ public final class CallCrossing implements Crossing {
   }
 
   /**
-   * Registers. Other bridges may offer the same. The latest of them is called first: an earlier one
-   * may be this very bridge, on a connection whose end the other side has not noticed yet.
+   * Registers the procedure, which other bridges may offer too. The latest registration is called
+   * first, because an earlier one may belong to this bridge's previous, dead connection.
    */
   @Override
   public CompletableFuture<Registration> begin() {

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One end of a bridge: a session in a realm.
  *
- * @param realm what tells the realm from all others
- * @param receivers who gets the events that the bridge publishes there
- * @param clock that of its router, as far as it has told
+ * @param realm the realm's unique identity
+ * @param receivers the receiver lists for the events that the bridge publishes there
+ * @param clock its router's clock, if the router has reported its time
  * @param messageSize the largest message that its router accepts
  * @param deduplicates whether its router drops an event whose deduplication id it knows
  * @param local null for the remote end
@@ -34,26 +34,26 @@ public record End(
     boolean deduplicates,
     @Nullable Local local) {
 
-  /** Behind which event a subscription can begin again, in the details of events from disk. */
+  /** The detail of a stored event with the position from which a subscription can resume. */
   static final String PLACE = "x_place";
 
-  /** How many events before this one were forgotten. */
+  /** How many events before this one were evicted. */
   static final String MISSED = "x_missed";
 
   /** How many of the missed events were deleted with their history; present after a deletion. */
   static final String DELETED = "x_deleted";
 
-  /** Where a router tells the id of a realm, in the details of WELCOME. */
+  /** The WELCOME detail with the realm's id. */
   public static final String REALM_ID = "x_realm_id";
 
-  /** Where a router tells its time, in milliseconds since 1970, in the details of WELCOME. */
+  /** The WELCOME detail with the router's time, in milliseconds since 1970. */
   private static final String TIME = "x_time";
 
   /**
-   * What only the local end has.
+   * The parts that only the local end has.
    *
-   * @param backlog is told of the subscriptions whose events come from disk
-   * @param onClone is told when a message comes from another cluster with this realm's id
+   * @param backlog tracks the subscriptions whose events come from disk
+   * @param onClone runs when a message comes from another cluster with this realm's id
    */
   public record Local(OutgoingBacklog backlog, RunIds runs, Runnable onClone) {}
 
@@ -84,7 +84,7 @@ public record End(
     return client.session().filter(session -> session.details().containsKey(REALM_ID)).isPresent();
   }
 
-  /** Has the local router read a subscription's history only as fast as its events cross. */
+  /** Limits the reading of a local subscription's history to the rate of forwarding. */
   void pace(Subscription subscription, EventSender sender) {
     if (local != null) {
       local.backlog().add(subscription, sender);
@@ -103,10 +103,10 @@ public record End(
   }
 
   /**
-   * Returns the custom options of an event or call that comes from here and goes to another end;
-   * null when it has been there.
+   * Returns the custom options with which to forward an event or call to the other end; null if it
+   * has already been there, or has crossed too many bridges.
    *
-   * @param attributes those that it has come with
+   * @param attributes the options that it arrived with
    */
   @Nullable Map<String, Object> attributesTo(End other, Map<String, Object> attributes) {
     Route route = Route.of(attributes);

@@ -49,11 +49,11 @@ public final class EventCrossing implements Crossing, EventHandler {
   private final EventSender sender;
   private volatile @Nullable Subscription durableSubscription;
 
-  /** What a retained entry keeps across connections. */
+  /** A retained entry's state that outlives connections. */
   public record Retention(String entry, Set<String> mirrored) {}
 
   /**
-   * What a durable entry needs.
+   * The state and dependencies of a durable entry.
    *
    * @param gapCauses explains the events that are missing after a position
    */

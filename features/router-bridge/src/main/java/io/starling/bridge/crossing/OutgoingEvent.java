@@ -16,7 +16,7 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
   /** Room for the topic and the options of a message. */
   private static final int ENVELOPE_BYTES = 4096;
 
-  /** What follows the answer to a publication. After FAIL, the outbox decides about a retry. */
+  /** The next step after a publication's answer. After FAIL, the outbox decides about a retry. */
   private enum Step {
     DONE,
     REPEAT,
@@ -69,7 +69,7 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
 
   /**
    * A deferral without {@code stored: false} is about Kafka, or comes from a router that omits it.
-   * One repetition tells which, because a router acknowledges a bridge's duplicate as soon as its
+   * One repetition shows which, because a router acknowledges a bridge's duplicate as soon as its
    * history has the event. The outbox's pauses would slow the bridge for a whole Kafka outage.
    */
   private Step stepAfter(@Nullable Throwable failure, End end, boolean isRepetition) {

@@ -103,7 +103,7 @@ public final class BridgeKind implements DocumentKind<StoredBridge> {
         Boolean.TRUE.equals(stored.get(PAUSED)));
   }
 
-  /** Returns what {@code bridge load} would refuse, or what contradicts the bridge's state. */
+  /** Returns the errors of {@code bridge load}, or a conflict with the bridge's state. */
   public List<String> problems(Document<StoredBridge> stored) {
     try {
       Reading.offline().parse(this, write(stored.content()));

@@ -1,11 +1,11 @@
 package io.starling.bridge.document;
 
-/** What becomes of events that are published while a bridge is down. */
+/** The handling of events that are published while a bridge is down. */
 public enum Delivery {
-  /** They do not cross. */
+  /** They are not forwarded. */
   LIVE,
-  /** The last one of each topic crosses later, and is retained where it arrives. */
+  /** Each topic's last event is forwarded later, and retained at the destination. */
   RETAINED,
-  /** All cross later, from the disks of the side that they come from. */
+  /** All are forwarded later, from the source's durable history. */
   DURABLE
 }

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What a document says of a realm.
+ * A bridge document's settings for one realm.
  *
- * @param realm on this side
- * @param remoteRealm on the other one
+ * @param realm the local realm
+ * @param remoteRealm the realm on the remote router
  * @param formerRemoteRealm an earlier name of the remote realm; otherwise its current name
- * @param logins the ways to log in there, the best one first
+ * @param logins the remote authentication methods, the preferred one first
  * @param secrets the ticket, password or key of these logins
  * @param runAs the local user whose permissions the bridge has
  */
@@ -32,7 +32,7 @@ public record SpanDocument(
     return remote.equals(remoteRealm) || remote.equals(formerRemoteRealm);
   }
 
-  /** Returns a copy in which a test decides for the topics without the key {@code durable}. */
+  /** Returns a copy in which the predicate decides for topics without the key {@code durable}. */
   SpanDocument withDefaults(Predicate<Share> isDurable) {
     List<Share> decided =
         topics.stream()

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What an edit means for the durable entries of one realm. A new entry that is wider or narrower
+ * The effect of an edit on the durable entries of one realm. A new entry that is wider or narrower
  * than an old one continues at the old one's position, so the backlog is kept.
  *
  * @param positions of the entries before the edit, by {@link DurableEntry#key}
