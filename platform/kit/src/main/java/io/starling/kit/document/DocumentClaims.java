@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds the {@linkplain DocumentKind#conflicts conflicts} over what only one document can have. */
+/** Finds {@linkplain DocumentKind#conflicts conflicts} over exclusive resources. */
 public final class DocumentClaims {
 
   private DocumentClaims() {}
 
   /**
-   * Returns the documents that claim something which an earlier one has.
+   * Returns the documents that claim a resource of an earlier one.
    *
-   * @param claims names what a document has, such as "the procedure com.price of the realm shop"
+   * @param claims names a document's resources, such as "the procedure com.price of the realm shop"
    */
   public static <T> Map<DocumentId, String> conflicts(
       DocumentKind<T> kind,

@@ -55,7 +55,7 @@ public record DocumentContext(
         whenJoined);
   }
 
-  /** Returns the reading of a realm's stored document. */
+  /** Returns the parser context for a realm's stored document. */
   Reading stored(Uri realm, long memoryMax) {
     return stored(realm, secretsOf(realm), memoryMax);
   }

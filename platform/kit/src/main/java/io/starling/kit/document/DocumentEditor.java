@@ -41,7 +41,7 @@ public final class DocumentEditor<T> {
   private static final int ATTEMPTS = 10;
 
   /**
-   * Who asks for a change, and how.
+   * The requester and the options of a change.
    *
    * @param call null for the node's configuration
    * @param realm the realm that the change is about
@@ -442,7 +442,7 @@ public final class DocumentEditor<T> {
     boolean isDisabled =
         edit.before() == null && store.findDisabled(edit.document().realm(), name) != null;
     if (isDisabled && call.flagKeyword(Precondition.ONLY_NEW.name())) {
-      // No list has it, so a caller that edits what it has listed can only repair it by adding.
+      // It is not listed, so a caller that edits listed documents can repair it only by adding.
       edit.discards("the stored " + kind.noun() + " " + name + ", which cannot run", () -> {});
     } else {
       Precondition.check(call, kind.noun(), name, isDisabled || edit.before() != null);

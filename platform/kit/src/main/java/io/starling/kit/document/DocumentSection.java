@@ -157,7 +157,7 @@ final class DocumentSection<T> implements RealmSection {
         });
   }
 
-  /** Makes the checks that storing some edits would make, and adds the edits to a preview. */
+  /** Runs the checks that storing the edits would run, and adds the edits to a preview. */
   private void rehearse(ApplyPreview preview, DocumentBasis<T> basis, List<Edit<T>> planned) {
     if (planned.isEmpty()) {
       return;
@@ -323,7 +323,7 @@ final class DocumentSection<T> implements RealmSection {
         .collect(Collectors.joining("; "));
   }
 
-  /** Returns an object with the types of numbers and lists that all sources share. */
+  /** Normalizes number and list types with a JSON round trip. */
   private static Map<?, ?> plain(@Nullable Object object) {
     return (Map<?, ?>) Objects.requireNonNull(Json.read(Json.write(object)));
   }

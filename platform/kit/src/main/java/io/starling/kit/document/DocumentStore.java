@@ -322,9 +322,9 @@ public final class DocumentStore<T> {
   }
 
   /**
-   * Parses the documents of some realms again that use some named secrets, and retries the disabled
-   * ones. A document stops if its secret was withdrawn. If it merely cannot use the new value, such
-   * as a certificate whose key has not arrived yet, it runs on with the old one.
+   * Reparses the given realms' documents that use a changed secret, and retries the disabled ones.
+   * A document stops if its secret was withdrawn. If it merely cannot use the new value, such as a
+   * certificate whose key has not arrived yet, it keeps running with the old one.
    */
   public synchronized void secretsChanged(Predicate<Uri> realms, Predicate<String> isChanged) {
     List<DocumentId> keys = new ArrayList<>(disabled.keySet());

@@ -25,11 +25,8 @@ public final class Edit<T> {
   public enum Action {
     /** Creates or replaces the document. */
     LOAD,
-    /** Pauses the document. */
     PAUSE,
-    /** Resumes the document. */
     RESUME,
-    /** Deletes the document. */
     DELETE
   }
 
@@ -102,7 +99,6 @@ public final class Edit<T> {
     return Collections.unmodifiableCollection(basis.documents().values());
   }
 
-  /** Returns what was asked for. */
   public Action action() {
     return action;
   }
@@ -115,7 +111,7 @@ public final class Edit<T> {
     return request.call();
   }
 
-  /** Returns who has asked for the edit, and how. */
+  /** Returns the requester and the options. */
   public DocumentEditor.Request request() {
     return request;
   }

@@ -56,7 +56,7 @@ public record ParsedDocuments<T>(
     return warningProblems.stream().map(Problem::toString).toList();
   }
 
-  /** Returns what the parser has made of each document. */
+  /** Returns each document's parsed content. */
   public List<T> contents() {
     return items.stream().map(Item::content).toList();
   }

@@ -26,14 +26,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a parser works with. It belongs to the parsing thread.
+ * A parser's context. It belongs to the parsing thread.
  *
  * @param findings collects errors and warnings, by JSON pointer within the document
  * @param realm the realm that the document is loaded for; a placeholder without a node
  * @param hasRealm whether a realm exists; always true without a node, and for stored documents
  * @param administers whether the caller may administer a realm
  * @param secrets those that the realm can use; null without a node
- * @param memoryMax the bytes that a stored document can take when it is unpacked
+ * @param memoryMax the size limit of an unpacked stored document, in bytes
  */
 public record Reading(
     Source source,

@@ -91,8 +91,8 @@ public final class RealmBindings<T> {
   }
 
   /**
-   * Returns whether a document may serve the realm that now has this name. It is false before any
-   * listener hears of the deletion, and so before a new realm can exist.
+   * Returns whether a document may serve the realm that now has this name. It turns false before
+   * any listener is notified of the deletion, and so before a new realm can exist.
    */
   public boolean serves(String document, Uri realm) {
     Integer incarnation = bindings.get(new Binding(Side.REALM, realm, document));

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides when nodes are sent a sequence's first and last number although they get no entries. Each
- * message opens a link, so a small cluster is told at once, and a large one a few nodes at a time.
+ * Schedules announcements of a sequence's first and last number to nodes that get no entries. Each
+ * message opens a link, so a large cluster is notified a few nodes at a time, and a small one at
+ * once.
  *
  * <p>A late announcement loses nothing. Until it arrives, a node can keep repaired entries that the
  * origin has evicted.
@@ -25,7 +26,7 @@ final class Announcements {
   /** Frequent checks of the replicas would keep a large cluster connected. */
   private static final int CHECK_MINUTES = 10;
 
-  /** The nodes that have not been told, starting with the one that has waited longest. */
+  /** The nodes that are still to be notified, longest wait first. */
   private final Set<ReplicaProgress> untold = new LinkedHashSet<>();
 
   private long announcedOldest = 1;

@@ -56,7 +56,7 @@ public final class LocalLog {
   public record Header(long number, long id, long millis) {}
 
   /**
-   * Says which entries a log has.
+   * Identifies a log's entries.
    *
    * @param sequence 0 for this node's own, which the journal identifies
    * @param first the number of the first entry, if the log is new
@@ -194,7 +194,7 @@ public final class LocalLog {
     return number < first() ? 0 : number;
   }
 
-  /** Returns the number from which there are at most so many entries and bytes, or one entry. */
+  /** Returns the start of a tail that fits both limits, or that has only one entry. */
   public long tail(int entries, long bytes) throws IOException {
     long last = latest();
     long from = Math.max(oldest(), last - entries + 1);

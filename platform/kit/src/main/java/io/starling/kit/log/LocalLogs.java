@@ -36,13 +36,13 @@ public final class LocalLogs implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalLogs.class);
 
-  /** Up to one in so many bytes of a full log are free, because it evicts whole segments. */
+  /** A full log can have 1/SPARE of its bytes free, because it evicts whole segments. */
   private static final int SPARE = 8;
 
   /** Each sequence that readers learn of makes their positions longer. */
   private static final int EVICTED_SEQUENCES_MAX = 16;
 
-  /** What the files need of the log's user. */
+  /** The retention rules that the log's user supplies. */
   public interface Retention {
 
     /**

@@ -24,7 +24,7 @@ public final class LogHost {
   private final long repairRate;
   private final AtomicLong queuedBytes = new AtomicLong();
 
-  /** Counted apart, or two busy nodes would refuse each other's entries. */
+  /** Counted separately, or two busy nodes would refuse each other's entries. */
   private final AtomicLong receivedBytes = new AtomicLong();
 
   private final SimilarLines lines = new SimilarLines();
@@ -71,7 +71,7 @@ public final class LogHost {
     lastTurn = lastTurn.handle((_, _) -> job).thenComposeAsync(Supplier::get, scheduler::maintain);
   }
 
-  /** Completes after the time that a repair must take for so many bytes. */
+  /** Completes after the time that these bytes take at the repair rate. */
   CompletableFuture<?> throttle(long bytes) {
     CompletableFuture<?> elapsed = new CompletableFuture<>();
     scheduler.writeLater(

@@ -28,7 +28,7 @@ public interface LogScheduler {
    */
   void maintain(Runnable task);
 
-  /** Makes an answer fail unless it arrives in time, and returns it. */
+  /** Adds a timeout to a future, and returns it. */
   <T> CompletableFuture<T> withTimeout(CompletableFuture<T> answer, Duration timeout);
 
   /** Returns a monotonic time, like {@link System#nanoTime}. */

@@ -37,8 +37,8 @@ public interface LogUser<T> extends LocalLogs.Retention {
   default void beforeWrite(LocalLog own) throws IOException {}
 
   /**
-   * Called for each batch of this node when it is confirmed, in order and before its waiters hear
-   * of it. It runs under a lock of the log, so it must neither wait nor call the log.
+   * Called for each batch of this node when it is confirmed, in order and before its waiters are
+   * notified. It runs under a lock of the log, so it must neither wait nor call the log.
    */
   default void confirmed(ConfirmedBatch batch) {}
 

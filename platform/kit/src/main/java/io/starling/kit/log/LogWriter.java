@@ -35,7 +35,7 @@ final class LogWriter<T> implements Replicator.Listener {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
   private static final Duration VERDICT_PAUSE = Duration.ofMillis(10);
 
-  /** How long a replica behind a backlog can delay a write, or the answer to a waiter. */
+  /** How long a backlogged replica can delay a write, or the answer to a waiter. */
   private static final int REPLICA_WAIT_SECONDS = 10;
 
   /** A batch whose write has not been confirmed by the disk, and its first number. */
@@ -57,7 +57,7 @@ final class LogWriter<T> implements Replicator.Listener {
   // Guarded by this.
   private final Deque<T> queue = new ArrayDeque<>();
 
-  /** What is on disk at the start counts as one message, so a repetition waits for its replicas. */
+  /** Entries on disk at startup count as one message, so a duplicate waits for their replicas. */
   private long appended = 1;
 
   private boolean isWriting;

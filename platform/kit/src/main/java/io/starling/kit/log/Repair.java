@@ -293,7 +293,7 @@ final class Repair {
     return ranges;
   }
 
-  /** Leaves out what readers no longer get. */
+  /** Excludes expired and evicted entries. */
   private LogRange rangeOf(LocalLog log, long last) throws IOException {
     return new LogRange(log, log.firstUnexpired(context.local().expiredBeforeMillis()), last);
   }

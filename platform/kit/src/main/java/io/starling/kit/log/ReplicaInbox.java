@@ -77,7 +77,7 @@ final class ReplicaInbox {
       addWriter(sender); // Even if the message is refused.
     }
     LogHost host = context.host();
-    // A node without room still says what it has, or others could not tell what to repair.
+    // A full node still answers questions, or others could not know what to repair.
     long bytes = ReplicationBatch.isRepairQuestion(message) ? 0 : message.remaining();
     if (host.isLeaving() || (bytes > 0 && !host.reserveReceived(bytes))) {
       answer.accept(LogNetwork.REFUSED);

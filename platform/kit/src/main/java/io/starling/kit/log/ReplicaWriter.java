@@ -102,7 +102,7 @@ final class ReplicaWriter {
     return mine.differs(batch) ? ReplicationBatch.DIVERGED : ReplicationBatch.OWNED;
   }
 
-  /** Stores the first entries of a batch beside the replica that follows the origin. */
+  /** Stores a batch's first entries apart from the replica that follows the origin. */
   long storeApart(ReplicationBatch batch, int count, long ofGeneration) throws IOException {
     synchronized (repairing) {
       keep(batch.sequence());

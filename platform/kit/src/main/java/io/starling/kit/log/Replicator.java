@@ -28,7 +28,7 @@ final class Replicator {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
 
-  /** Hears what has become of the origin's entries. */
+  /** Receives the outcomes of the origin's entries. */
   interface Listener {
 
     /** See {@link LogUser#confirmed}. */
@@ -232,7 +232,7 @@ final class Replicator {
     }
   }
 
-  /** An idle log has no failing request that would show it. */
+  /** Checked on each tick, because an idle log has no failing request to reveal it. */
   private boolean mayHaveLostRequiredNode() {
     return context.quorum().isRequired() && tracker.hasLostNode(context.network().reachable());
   }
@@ -280,7 +280,7 @@ final class Replicator {
       List<ReplicaProgress> due = takeDue(log);
       if (due == null) {
         listener.outdated(log);
-        return; // The lost entries would pass for replicas of new ones.
+        return; // The lost entries would be mistaken for replicas of new ones.
       }
       due.forEach(node -> send(log, node));
     } catch (IOException _) {

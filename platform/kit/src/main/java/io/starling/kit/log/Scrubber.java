@@ -31,7 +31,7 @@ final class Scrubber {
 
   private static final long SCRUB_NANOS = TimeUnit.DAYS.toNanos(1);
 
-  /** Requests that bring nothing are repeated after twice as many steps, up to this number. */
+  /** The limit of the exponential backoff between unanswered requests, in steps. */
   private static final int PAUSE_MAX = 32;
 
   /** Maximum number of ranges requested in one step. */

@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 record Surplus(LogContext context, List<RemoteNode> others) {
 
-  /** Completes with false if a deletion was called off, and has to be tried again. */
+  /** Completes with false if a deletion was cancelled, and must be retried. */
   CompletableFuture<Boolean> delete() {
     CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
 

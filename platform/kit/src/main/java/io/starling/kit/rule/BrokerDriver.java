@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is particular to one kind of broker. A {@link BrokerRuleFeature} does the rest.
+ * The broker-specific part of a bridge. A {@link BrokerRuleFeature} does the rest.
  *
  * @param <R> the bridge's rules
  */

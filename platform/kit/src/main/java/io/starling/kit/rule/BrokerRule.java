@@ -34,7 +34,7 @@ public interface BrokerRule {
     return out().stream().flatMap(it -> Stream.ofNullable(it.deadLetter())).toList();
   }
 
-  /** Returns what the {@link RealmMark} stands for: incoming events do not return there. */
+  /** Returns the scope of the {@link RealmMark}: incoming events are not sent back there. */
   RealmMark.Scope echoScope();
 
   default List<? extends OutgoingEntry> durableEntries() {

@@ -163,7 +163,7 @@ public final class OutgoingEvents {
     outbox.retry(item, pauses, describe(item, reason));
   }
 
-  /** Gives an event up, and counts it. */
+  /** Drops an event, and counts it. */
   public void drop(Entry<Item> item, LossCause cause, String reason) {
     String detail = describe(item, reason);
     String topic = topicOf(item.message());

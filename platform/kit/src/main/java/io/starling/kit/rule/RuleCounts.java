@@ -61,7 +61,7 @@ public final class RuleCounts {
     resent.increment();
   }
 
-  /** Counts messages that the rule has passed over on purpose. */
+  /** Counts messages that the rule has skipped on purpose. */
   public void skip(LossCause cause, long messages) {
     skipped.merge(cause, messages, Long::sum);
     losses.count(rule, cause, messages);

@@ -73,7 +73,7 @@ final class SendBuffer {
     release(entry);
   }
 
-  /** Removes an event that is given up, as {@link Outbox#drop} does. */
+  /** Drops an event, as {@link Outbox#drop} does. */
   synchronized void drop(Outbox.Entry<Item> entry, Runnable count) {
     outbox.drop(entry, count);
     release(entry);
@@ -88,7 +88,7 @@ final class SendBuffer {
     }
   }
 
-  /** The bodies of the messages double the size, and a page needs room too. */
+  /** Uses a quarter, because encoded bodies double the size and the next page needs room too. */
   private void readIfRoom() {
     Runnable task = readMore;
     if (task != null && !isClosed && outbox.size() < READ_AHEAD && outbox.bytes() < capacity / 4) {

@@ -1,6 +1,6 @@
 /**
- * What the bridges to message brokers share: their rules, and the way from a realm's events to an
- * outbox. A bridge adds only its protocol.
+ * Shared code of the bridges to message brokers: their rules, and the path from a realm's events to
+ * an outbox. A bridge adds only its protocol.
  *
  * <p>Start here: {@link io.starling.kit.rule.BrokerDriver}, {@link
  * io.starling.kit.rule.OutgoingEvents}.
