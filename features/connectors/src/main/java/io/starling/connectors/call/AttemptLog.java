@@ -24,7 +24,7 @@ public final class AttemptLog {
   /** The characters that are kept of a response, and of an error. */
   static final int TEXT_MAX = 200;
 
-  /** What a full log takes if its responses are ASCII. */
+  /** The size of a full log whose responses are ASCII. */
   public static final long BYTES = SIZE * (2L * TEXT_MAX + 100);
 
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\s]++");

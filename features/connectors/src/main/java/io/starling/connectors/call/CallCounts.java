@@ -11,7 +11,7 @@ public final class CallCounts {
   /** This many errors of the service in a row are reported at once. */
   private static final int ERRORS_IN_A_ROW = 5;
 
-  /** What an error says about the service. */
+  /** The service's state, as an error implies it. */
   enum Meaning {
     /** It works, and has refused this call. */
     REFUSED,
@@ -31,7 +31,6 @@ public final class CallCounts {
   private final Contact service = Contact.onDemand(System::nanoTime);
   private volatile String lastError = "";
 
-  /** Creates counts of zero. */
   public CallCounts() {}
 
   boolean begin(int concurrency) {

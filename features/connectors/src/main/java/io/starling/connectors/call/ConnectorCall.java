@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // Every failure ends the call.
 final class ConnectorCall {
 
-  /** What the HTTP client buffers of a response before it can be charged piece by piece. */
+  /** The response bytes that the HTTP client buffers before they can be charged. */
   private static final int SHORT = 64 << 10;
 
   /** An event loop writes at most this much of a request, in about a millisecond. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout of a request, including its retries
  * @param result an expression over the response; null for its decoded body
  * @param description what clients and agents discover; null if the procedure is not described
- * @param signingKeys those of a webhook; empty for any other procedure
+ * @param signingKeys a webhook's keys; empty for any other procedure
  */
 public record Procedure(
     Uri uri,

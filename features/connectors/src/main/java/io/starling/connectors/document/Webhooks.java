@@ -3,7 +3,7 @@ package io.starling.connectors.document;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a webhook's connector and its consumer agree on. */
+/** Conventions shared by a webhook's connector and its consumer. */
 public final class Webhooks {
 
   /** The keyword argument in which the consumer passes an event's details. */

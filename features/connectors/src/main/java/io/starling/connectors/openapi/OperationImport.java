@@ -121,7 +121,7 @@ final class OperationImport {
     }
   }
 
-  /** Returns the parameters. Those of the operation override those of its path item. */
+  /** Returns the parameters. The operation's own override its path item's. */
   private List<Map<?, ?>> parameters() {
     Map<String, Map<?, ?>> all = new LinkedHashMap<>();
     List<String> inPath =

@@ -29,7 +29,7 @@ record References(Map<?, ?> root, LocalFiles files) {
   }
 
   /**
-   * Returns what one reference points to.
+   * Resolves one reference.
    *
    * @throws Inexpressible if it is remote or dangling
    */

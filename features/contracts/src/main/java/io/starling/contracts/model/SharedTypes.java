@@ -27,7 +27,7 @@ public final class SharedTypes {
 
   private static final String DEFS = "$defs";
 
-  /** What a type adds to a schema besides its own values. */
+  /** A type's fixed overhead in a schema, counted in values. */
   private static final int ENTRY_SIZE = 5;
 
   /** A type whose references point to {@code $defs}. */

@@ -57,16 +57,16 @@ record PayloadCheck(Subject subject, Mode mode, PayloadSchema schema, Resources 
   private static final String BUSY = "too many large messages are being validated; try again";
 
   /**
-   * What is checked.
+   * The contract part being checked.
    *
    * @param uri as the contract writes it
    */
   record Subject(String contract, String uri, Part part) {}
 
   /**
-   * What the checks of one realm share.
+   * The resources that a realm's checks share.
    *
-   * @param workers runs its first argument on another thread, or its second if too much waits
+   * @param workers runs its first argument on another thread, or its second if the queue is full
    * @param budget the bytes that a worker may spend on one message
    */
   record Resources(

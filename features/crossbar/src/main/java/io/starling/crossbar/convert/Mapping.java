@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mapping of the converted configuration, in the order of its keys. It prints itself as people
- * write YAML, with one line for each short entry, because users go on to maintain the file.
+ * A mapping of the converted configuration, in the order of its keys. It prints in the style of
+ * hand-written YAML, with one line for each short entry, because users will maintain the file.
  */
 final class Mapping {
 

@@ -72,7 +72,7 @@ record Permission(Section source, String uri, MatchPolicy match, Set<String> all
     return uri.contains("..");
   }
 
-  /** Returns the text by which Crossbar.io looks it up. A later entry replaces an equal key. */
+  /** Returns its lookup key in Crossbar.io. A later entry with an equal key replaces it. */
   String key() {
     return isWildcard() ? uri.substring(0, uri.indexOf("..")) : uri;
   }
@@ -83,14 +83,14 @@ record Permission(Section source, String uri, MatchPolicy match, Set<String> all
         && agrees(other.split("\\.", -1), Integer.MAX_VALUE);
   }
 
-  /** Returns whether this wildcard matches any URI that starts with a text. */
+  /** Returns whether this wildcard matches any URI with a given prefix. */
   boolean matchesSome(String start) {
     String[] components = start.split("\\.", -1);
     return components.length <= uri.split("\\.", -1).length
         && agrees(components, components.length - 1);
   }
 
-  /** Compares components. The one at the index {@code partial} only has to be a beginning. */
+  /** Compares components. The one at the index {@code partial} only has to be a prefix. */
   private boolean agrees(String[] components, int partial) {
     String[] own = uri.split("\\.", -1);
     for (int i = 0; i < components.length; i++) {
