@@ -41,7 +41,7 @@ final class SchemaFiles {
     return NAME.matcher(String.valueOf(file.getFileName())).matches() && Files.isRegularFile(file);
   }
 
-  /** Returns an error whose line, if the schema was joined, is that of the original file. */
+  /** Maps an error's line in a joined schema back to its original file and line. */
   static String locate(String error, String schema) {
     Matcher line = LINE.matcher(error);
     if (!schema.startsWith(HEADING) || !line.find()) {

@@ -57,7 +57,7 @@ final class LoginTable {
     }
   }
 
-  /** Is told of changes on any node, on the store's thread. */
+  /** Receives the changes from all nodes, on the store's thread. */
   interface Listener {
 
     void loginsEnded(Uri realm);

@@ -34,7 +34,7 @@ record LoginValidity(
     OpenIdSettings.Remember remember,
     InstantSource clock) {
 
-  /** Returns what a login amounts to now, or null if it has ended. */
+  /** Returns a login's current identity and groups, or null if it has ended. */
   @Nullable Login resolve(BrowserLogin login) {
     Realm realm = directory.realm(login.realm());
     if (realm == null || hasPassed(login.expires())) {
@@ -88,7 +88,7 @@ record LoginValidity(
     return provider != null && grant != null && groups(realm, provider, grant).isEmpty();
   }
 
-  /** Returns the provider of a login; null if it has none, or if that is another one by now. */
+  /** Returns a login's provider; null if it has none, or the provider no longer matches it. */
   @Nullable ProviderSettings providerOf(BrowserLogin login) {
     if (!(login.basis() instanceof OpenId openId)) {
       return null;
@@ -101,7 +101,7 @@ record LoginValidity(
         : null;
   }
 
-  /** Returns the groups that exist in a realm, of those that some claim values are mapped to. */
+  /** Returns the groups that a grant's claim values map to, and that exist in the realm. */
   static Set<String> groups(Realm realm, ProviderSettings provider, Grant.Terms grant) {
     Set<String> groups = provider.groups(grant.claimValues());
     groups.removeIf(group -> realm.effectiveGroup(group) == null);

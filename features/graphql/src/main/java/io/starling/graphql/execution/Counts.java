@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What one schema has served on this node. Safe for all threads. */
+/** One schema's counters on this node. Safe for all threads. */
 public final class Counts {
 
   /** The counters and gauges, named like the columns of {@code starling graphql status}. */
@@ -31,7 +31,6 @@ public final class Counts {
 
   private volatile String lastError = "";
 
-  /** Creates counts that are all zero. */
   public Counts() {
     for (Of count : Of.values()) {
       values.put(count, new LongAdder());

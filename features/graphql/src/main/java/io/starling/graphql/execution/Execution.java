@@ -33,7 +33,7 @@ public final class Execution implements Operation.Resolver {
   /** The most data that an event loop processes for one execution, with the query's fan-out. */
   static final long LOOP_BYTES_MAX = 256 << 10;
 
-  /** What graphql-java allocates for a value, and for a field that waits for a call. */
+  /** The bytes that graphql-java allocates for a value, and for a field that waits for a call. */
   private static final int VALUE_BYTES = 200;
 
   private static final int WAITING_FIELD_BYTES = 1500;

@@ -7,7 +7,7 @@ import io.starling.kit.session.Door;
 import java.time.Duration;
 
 /**
- * What all schemas of a node share.
+ * The services and limits that a node's schemas share.
  *
  * @param door provides the users' sessions
  * @param requestSize the largest request body or WebSocket message, in bytes

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedResponses {
 
-  /** What a kept response needs in addition to its text. */
+  /** The memory overhead of a kept response. */
   private static final int ENTRY_BYTES = 200;
 
   /**

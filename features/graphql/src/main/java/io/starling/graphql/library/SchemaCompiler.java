@@ -64,7 +64,7 @@ public final class SchemaCompiler implements Engine {
   private static final Set<String> STANDARD_DIRECTIVES =
       Set.of("deprecated", "specifiedBy", "oneOf");
 
-  /** What every schema can use without declaring it. */
+  /** The built-in scalars and directives of every schema. */
   private static final Document PRELUDE =
       Parser.parse(
           """

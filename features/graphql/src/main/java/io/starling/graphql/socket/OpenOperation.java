@@ -72,7 +72,7 @@ final class OpenOperation {
                 transport.link()::execute);
   }
 
-  /** Returns what remains to be done on the loop, as does {@link #run}. */
+  /** Returns the step to run on the loop, as does {@link #run}. */
   private CompletableFuture<Runnable> subscribe(Operation operation) {
     Source source = Source.of(endpoint, operation, request, memory);
     return CompletableFuture.completedFuture(

@@ -181,7 +181,7 @@ final class RouterSession implements Link, SessionObserver {
     }
   }
 
-  // What the router says.
+  // Messages from the router.
 
   @Override
   public void challenged(Challenge challenge) {

@@ -51,7 +51,7 @@ final class Subscription {
 
   private static final int ATTEMPTS_MAX = 10;
 
-  /** Durable events do not pile up meanwhile, and reconnecting would only add to the load. */
+  /** Higher, because durable events wait on disk, and reconnecting would only add to the load. */
   private static final int DURABLE_ATTEMPTS_MAX = 100;
 
   private record Waiting(
@@ -235,7 +235,7 @@ final class Subscription {
         .of(new Execution.Event(value, position(event)));
   }
 
-  /** Publishers can set custom attributes, so only those of durable events are trusted. */
+  /** Publishers can set custom attributes, so they are trusted only in durable events. */
   private @Nullable String position(Waiting event) {
     return isDurable && event.details().get("x_place") instanceof String at ? at : null;
   }

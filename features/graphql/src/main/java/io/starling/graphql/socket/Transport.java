@@ -230,7 +230,7 @@ final class Transport implements StreamHandler {
     link.setTimer(Duration.ofNanos(Math.clamp(expiresAt - now, 1, PING_INTERVAL.toNanos())), now);
   }
 
-  // What operations use.
+  // Used by operations.
 
   StreamLink link() {
     return link;

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider currently allows a login. Each refresh replaces it.
+ * A login's current tokens and claims from its provider. Each refresh replaces them.
  *
  * @param refreshToken null if the provider has issued none
  * @param idToken the newest ID token; null unless logouts send it to the provider

@@ -28,7 +28,7 @@ public interface Messages {
       @Nullable String prompt) {}
 
   /**
-   * What a provider's discovery document says.
+   * The fields of a provider's discovery document.
    *
    * @param sendsIssuer whether callbacks have the parameter {@code iss} (RFC 9207)
    * @param acceptsBasic false if the client's secret must be in a request's body

@@ -43,7 +43,7 @@ public final class ProviderClient {
   /** Browsers and providers refuse a logout URL with a longer ID token. */
   private static final int HINT_MAX = 16 << 10;
 
-  /** What all clients of a node share. */
+  /** The services that a node's clients share. */
   record Shared(
       Messages messages, ProviderHttp http, TokenVerifier verifier, InstantSource clock) {}
 
@@ -82,7 +82,7 @@ public final class ProviderClient {
         metadata(), provider.client(), idToken, provider.parameters().logoutTo(returnUrl));
   }
 
-  /** Returns whether a callback's parameter {@code iss} is as it must be (RFC 9207). */
+  /** Returns whether a callback's parameter {@code iss} is valid (RFC 9207). */
   public boolean isOwnCallback(@Nullable String issuer) throws IOException {
     return issuer == null
         ? !metadata().sendsIssuer()

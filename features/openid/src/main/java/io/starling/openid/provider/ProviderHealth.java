@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node has seen of one provider: its counters, and its current failure.
+ * One provider's counters and current failure on this node.
  *
  * <p>Threads: safe for all.
  */

@@ -105,7 +105,7 @@ public record ProviderSettings(
     return returnUrls.stream().anyMatch(entry -> WebUrls.isCoveredBy(url, entry));
   }
 
-  /** Returns what an operator can do if the provider issues no refresh tokens. */
+  /** Returns advice for the operator if the provider issues no refresh tokens. */
   public String refreshTokenRemedy() {
     if (!client.scopes().contains("offline_access")) {
       return "most providers issue one if you add offline_access to scopes";

@@ -24,7 +24,7 @@ public final class WebUrls {
       Pattern.compile(
           "https?://(?:(?:[\\w.-]+\\.)?localhost|127(?:\\.\\d{1,3}){3}|\\[::1])(?::\\d+)?");
 
-  /** What browsers leave unescaped in a page's address, although a URI cannot contain it. */
+  /** Characters that browsers leave unescaped in an address, although a URI cannot contain them. */
   private static final Pattern TOLERATED =
       Pattern.compile("[|^{}`\\x{a0}-\\x{10ffff}]|%(?!\\p{XDigit}{2})");
 
@@ -66,7 +66,7 @@ public final class WebUrls {
     }
   }
 
-  /** Returns what a browser sends as the {@code Origin} of a page at a URL. */
+  /** Returns the {@code Origin} header that a browser sends for a page at a URL. */
   public static String originOf(URI url) {
     String defaultPort = url.getScheme().equals("https") ? ":443$" : ":80$";
     return url.getScheme()
