@@ -15,9 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One node's report of a policy, and the row of {@code status} that combines those of all nodes.
- */
+/** Builds one node's report of a policy, and combines all reports into a {@code status} row. */
 final class PolicyStatus {
 
   private static final String NO_CALLEE = "calls are waiting for a procedure that has no callee";

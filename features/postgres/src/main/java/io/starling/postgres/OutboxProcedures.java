@@ -47,7 +47,7 @@ final class OutboxProcedures {
   private final Databases databases;
   private final Outboxes outboxes;
 
-  /** Each realm gets one connection at a time, so that it cannot use up those of the database. */
+  /** Each realm gets one connection at a time, so that it cannot exhaust the database's. */
   private final Set<Uri> connected = ConcurrentHashMap.newKeySet();
 
   OutboxProcedures(ClusterReports reports, Losses losses, Databases databases, Outboxes outboxes) {

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  */
 final class Ownership {
 
-  /** What a cluster has found out about a table. */
+  /** This cluster's relation to a table. */
   enum Role {
     UNKNOWN,
     OWNER,

@@ -44,7 +44,7 @@ final class Relay implements Job {
   private static final Duration COUNT_PERIOD = TableLease.RENEWAL;
   private static final Duration STOP_MAX = Duration.ofSeconds(3);
 
-  /** What an outbox has done on this node. It outlives edits and pauses. */
+  /** An outbox's totals on this node. They outlive edits and pauses. */
   static final class Totals {
     final LongAdder published = new LongAdder();
     final SupersededRows superseded = new SupersededRows();

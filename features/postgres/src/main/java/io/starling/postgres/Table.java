@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Table extends AutoCloseable {
 
-  /** The database ends a transaction that is silent for this long, as that of a frozen node. */
+  /** The database aborts a transaction that is idle for this long, such as a frozen node's. */
   Duration SILENCE_MAX = Duration.ofSeconds(30);
 
   /** Rows are counted up to this number. */
@@ -60,7 +60,7 @@ public interface Table extends AutoCloseable {
    */
   boolean mayHaveRows() throws IOException;
 
-  /** Returns those of {@link TableName#WIDE_ROLES} that can use one of the two tables. */
+  /** Returns the {@link TableName#WIDE_ROLES} that can use one of the two tables. */
   List<String> wideRoles() throws IOException;
 
   /** Returns the owner at the start of the transaction. */

@@ -25,7 +25,7 @@ final class TlsChoice {
     this.section = section;
   }
 
-  /** The section overrides the URL, whose paths are often those of the application's machine. */
+  /** The section overrides the URL, whose paths often refer to the application's machine. */
   ClientTls files() {
     ClientTls given = Objects.requireNonNullElse(section, ClientTls.DEFAULT);
     Path ca = given.ca() != null || has("sslrootcert", "system") ? given.ca() : path("sslrootcert");

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 public interface AmqpClient {
 
   /**
-   * What a connection is for.
+   * The parameters of a connection.
    *
    * @param url one of the connection's URLs
    * @param name shown in RabbitMQ's management interface

@@ -52,7 +52,7 @@ final class DeadLetterQueue {
     verify();
   }
 
-  /** Returns if RabbitMQ accepts dead letters. It repeats the copy that has failed, if any. */
+  /** Throws unless RabbitMQ accepts dead letters. It repeats the copy that has failed, if any. */
   void verify() throws AmqpException, InterruptedException {
     try {
       send(unconfirmed == null ? PROBE : unconfirmed);

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventMaker {
 
-  /** What follows {@code message.} in expressions. */
+  /** The fields of {@code message} in expressions. */
   static final Set<String> FACTS =
       Set.of("exchange", "routing_key", "properties", "headers", "body");
 

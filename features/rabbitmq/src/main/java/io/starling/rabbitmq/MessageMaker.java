@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageMaker {
 
-  /** What follows {@code event.} in expressions. */
+  /** The fields of {@code event} in expressions. */
   static final Set<String> FACTS =
       Set.of(
           "realm", "topic", "publication_id", "ingestion_timestamp", "details", "args", "kwargs");

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@code in} entry saves in its rule's checkpoint, so that it survives a pause, an edit and
- * a failover.
+ * The state that an {@code in} entry saves in its rule's checkpoint, so that it survives a pause,
+ * an edit and a failover.
  *
  * <p>Threads: changed by the entry's thread, and saved by any.
  */

@@ -41,7 +41,7 @@ record Rule(
   }
 
   /**
-   * How a message is made of an event.
+   * Converts an event into a message.
    *
    * @param body null for the event's arguments
    */
@@ -90,7 +90,7 @@ record Rule(
   /** A queue that the rule declares. */
   record Declaration(String queueType, List<Binding> bindings) {}
 
-  /** How an event is made of a message. Without args and kwargs, the body is the only argument. */
+  /** Converts a message into an event. Without args and kwargs, the body is the only argument. */
   record Mapping(
       Expression topic,
       Encoding encoding,

@@ -53,7 +53,7 @@ final class Transactions {
           FROM (SELECT) AS always LEFT JOIN {owner} AS owner ON true, to_jsonb(owner) AS fields
           """;
 
-  /** What a transaction finds at its start. The realm is null if the owner table is empty. */
+  /** The state read at a transaction's start. The realm is null if the owner table is empty. */
   private record Start(@Nullable String realm, Table.Owner owner, boolean hasRowSecurity) {}
 
   private final SqlSession session;

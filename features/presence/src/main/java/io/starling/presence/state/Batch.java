@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The changes of a room that its watchers receive as one event.
  *
- * @param version greater than that of every earlier batch and page of this node
+ * @param version greater than in any earlier batch or page of this node
  * @param previous the version of the room's previous batch; 0 if the room was empty
  */
 public record Batch(

@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records work with the SDK of OpenTelemetry.
+ * Records spans with the OpenTelemetry SDK.
  *
- * <p>Who has begun a trace says whether it is recorded. Of those that begin here, it is a share.
+ * <p>A span follows its parent's sampling decision. New traces are sampled by a ratio.
  *
  * <p>Threads: safe for all.
  */
@@ -76,7 +76,7 @@ final class Telemetry implements Feature, Tracer {
     return parent == null ? ThreadLocalRandom.current().nextDouble() >= share : !parent.isSampled();
   }
 
-  /** The first work of a trace that is not recorded, which those that follow have to know. */
+  /** The root of an unsampled trace. It passes the sampling decision on to later spans. */
   private static final class Unsampled implements Span {
 
     @Override
