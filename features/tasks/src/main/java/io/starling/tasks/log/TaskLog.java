@@ -117,7 +117,7 @@ public final class TaskLog {
     return unwritable == null ? readFailure : unwritable;
   }
 
-  /** Returns what this node stores. Any thread can call it. */
+  /** Returns the ranges that this node stores. Any thread can call it. */
   public List<Span> spans() throws IOException {
     List<Span> spans = new ArrayList<>(log.local().spans());
     table
@@ -127,7 +127,7 @@ public final class TaskLog {
     return spans;
   }
 
-  /** Repeats what a failure has interrupted. Call it once a second. */
+  /** Retries failed reads and commits. Call it once a second. */
   public void retry() {
     readSoon();
     commits.flushSoon();
@@ -180,7 +180,7 @@ public final class TaskLog {
     return isLoaded;
   }
 
-  /** Returns what recovery has cut off. Any thread can call it. */
+  /** Returns the ranges that recovery has truncated. Any thread can call it. */
   public Stream<Damage> damage(Subject subject) {
     return log.local().damage(subject);
   }

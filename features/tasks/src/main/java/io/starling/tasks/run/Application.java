@@ -12,9 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a realm's tasks need of the realm: its policies, permissions and workers. No method blocks.
- */
+/** Gives tasks access to their realm's policies, permissions and workers. No method blocks. */
 public interface Application {
 
   /** Whether a task may run. */

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attempt {
 
-  /** What an item is charged in addition to its bytes. */
+  /** The bytes charged for an item in addition to its size. */
   static final int ITEM_OVERHEAD = 32;
 
   private static final int PART_BYTES = 32 << 10;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What this node has counted while it was a realm's runner. Any thread can read it. */
+/** This node's counts from its time as a realm's runner. Any thread can read them. */
 public record Counters(LongAdder started, LongAdder lostAttempts, Map<Phase, Long> ended) {
 
   Counters() {

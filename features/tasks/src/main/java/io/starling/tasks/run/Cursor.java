@@ -58,7 +58,7 @@ record Cursor(long createdMicros, UUID id) {
     return id.getMostSignificantBits() >> Integer.SIZE << Integer.SIZE;
   }
 
-  /** Returns the same position for an operator who must not learn the id of an anonymous task. */
+  /** Returns a copy without the full id, which an operator must not learn for an anonymous task. */
   Cursor redacted() {
     return new Cursor(createdMicros, new UUID(idPrefix(), 0));
   }

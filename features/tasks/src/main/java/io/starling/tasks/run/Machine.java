@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.function.Consumer;
 
-/** What a realm's tasks need of their node and its cluster. No method blocks. */
+/** Gives a realm's tasks access to their node and its cluster. No method blocks. */
 public interface Machine {
 
   /** Returns the node's name. */

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a follower has seen.
+ * A follower's position in a task's state and output.
  *
  * @param stamp a hash of the task's state
- * @param segments the end of its output's lineage. If a task has neither run, the follower starts
- *     over
+ * @param segments the last two of its output's lineage. If a task has neither run, the follower
+ *     starts over
  */
 record Position(int stamp, List<Segment> segments) {
 

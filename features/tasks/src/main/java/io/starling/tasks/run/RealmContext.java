@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of one realm's tasks share on a node.
+ * The shared dependencies of one realm's tasks on a node.
  *
  * @param thread runs the realm's work in order, and none after the realm has closed
  */

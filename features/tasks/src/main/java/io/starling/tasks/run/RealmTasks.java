@@ -40,7 +40,7 @@ public final class RealmTasks {
   private static final int TICKS_PER_MINUTE = 600;
 
   /**
-   * What a node lends to a realm's tasks.
+   * The node's resources for a realm's tasks.
    *
    * @param thread runs its work in order, and never inside the call that submits it
    */
@@ -128,7 +128,7 @@ public final class RealmTasks {
     }
   }
 
-  /** Lets time pass. */
+  /** Runs the periodic work. */
   public void tick() {
     if (isTickDue.compareAndSet(false, true)) {
       execute(this::advance);

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator can do to many tasks at once. The names are sent to other nodes. */
+/** An operator's bulk action on tasks. The names are sent to other nodes. */
 public enum Remedy {
   RETRY("retried", Phase.FAILED, Phase.CANCELED, Phase.WAITING),
   CANCEL("canceled", Phase.WAITING, Phase.RUNNING),
@@ -38,9 +38,7 @@ public enum Remedy {
         + (this == DELETE ? "; cancel it first" : "");
   }
 
-  /**
-   * Canceled and delayed tasks are no faults, so a retry takes them only if it names their state.
-   */
+  /** Canceled and delayed tasks have not failed, so a retry needs their state to be selected. */
   boolean takes(Phase phase, Selection selection) {
     return (this == RETRY && selection.state().isEmpty())
         ? phase == Phase.FAILED

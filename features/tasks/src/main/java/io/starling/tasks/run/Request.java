@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-/** What a client or an operator asks of a realm's runner. An empty string stands for no value. */
+/** A client's or operator's request to a realm's runner. An empty string stands for no value. */
 public sealed interface Request {
 
   List<?> toValues();

@@ -40,7 +40,7 @@ final class Room {
   /** A result of this size is always stored. The number of tasks bounds their sum. */
   static final int SMALL_RESULT_BYTES = 1 << 10;
 
-  /** What an attempt can add to the table after its output was last checked. */
+  /** The bytes that an attempt can add to the table after its output was last checked. */
   private static final int ATTEMPT_GROWTH = 2 * Task.OUTPUT_MEMORY;
 
   private final TaskSettings settings;

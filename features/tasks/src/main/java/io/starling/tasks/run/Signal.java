@@ -6,7 +6,7 @@ import io.starling.kit.attempt.Verdict;
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
-/** What the router reports about an attempt. All bytes are {@link Payloads}. */
+/** The router's report about an attempt. All bytes are {@link Payloads}. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public sealed interface Signal {
 

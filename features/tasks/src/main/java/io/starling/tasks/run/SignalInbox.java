@@ -15,7 +15,7 @@ final class SignalInbox implements Consumer<Signal> {
   /** An attempt can have this much on its way to the disk even if the budget is used up. */
   private static final int ALLOWANCE = 3 << 10;
 
-  /** What an attempt must reserve for its allowance and a small result. */
+  /** The bytes that an attempt reserves for its allowance and a small result. */
   static final int PREPAID_BYTES = ALLOWANCE + Room.SMALL_RESULT_BYTES;
 
   /** A worker with this backlog is itself the cause if its output finds no memory. */

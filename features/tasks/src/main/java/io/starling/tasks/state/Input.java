@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a task is started with.
+ * A task's input.
  *
  * @param payload see {@link Payloads}
  * @param question the dynamic authorizer's arguments in the same form; empty if it was not asked

@@ -45,7 +45,7 @@ public record Lineage(List<Segment> segments) {
             .continued(segmentOf(count - 1).run, count);
   }
 
-  /** Returns how many items are known to equal those of an output that has these segments. */
+  /** Returns how many items are known to be shared with an output that has these segments. */
   public int sharedWith(List<Segment> others) {
     int shared = 0;
     for (Segment own : segments) {

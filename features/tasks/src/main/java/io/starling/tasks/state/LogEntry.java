@@ -48,7 +48,7 @@ public sealed interface LogEntry {
   /**
    * Declares the start of the log obsolete.
    *
-   * @param round the round of new tasks. It exceeds those of deleted tasks with the same key
+   * @param round the round of new tasks, higher than for any deleted task with the same key
    * @param numbers the last obsolete number of each sequence
    */
   record Floor(int round, Map<Long, Long> numbers) implements LogEntry {

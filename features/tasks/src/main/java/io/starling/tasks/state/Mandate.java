@@ -4,7 +4,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.List;
 
 /**
- * Who has asked for which procedure. Tasks with equal mandates share one object.
+ * A task's caller and procedure. Tasks with equal mandates share one object.
  *
  * @param isDisclosed whether the worker learns the caller's identity without asking for it
  * @param isApproved whether a dynamic authorizer has allowed the call

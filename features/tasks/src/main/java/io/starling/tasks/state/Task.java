@@ -16,7 +16,7 @@ public final class Task {
   /** The heap of an unpacked task with its input and outcome, in the table and in a queue. */
   static final int MEMORY = 336;
 
-  /** The same for each further part, and for each segment of the lineage. */
+  /** The heap of each further part, and of each segment of the lineage. */
   private static final int PART_MEMORY = 104;
 
   /** The heap that a short output adds. */

@@ -1,7 +1,7 @@
 package io.starling.tasks.state;
 
 /**
- * What some tasks take.
+ * The heap and disk usage of some tasks.
  *
  * @param unfinished the number of tasks that can still grow
  * @param withOutput the number of tasks that have grown since they were accepted
