@@ -133,7 +133,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
   }
 
   private void accept(Channel child, NettyLoop loop) {
-    if (loop.eventLoop().isShuttingDown()) { // It has closed its channels already.
+    if (loop.eventLoop().isShuttingDown()) { // The loop has closed its channels already.
       child.unsafe().closeForcibly();
       return;
     }

@@ -34,7 +34,7 @@ final class ConnectionGate {
     CLOSE
   }
 
-  /** Measured once, because the connections themselves are open files later. */
+  /** The default limit. It is computed once, because later the open files include connections. */
   private final int totalOfProcess = OpenFiles.connections() - RESERVED;
 
   private final AtomicInteger total = new AtomicInteger();

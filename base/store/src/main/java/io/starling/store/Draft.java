@@ -195,8 +195,9 @@ final class Draft {
   }
 
   /**
-   * Rewrites an entry: first its tombstone, if any, then each field's winning value. The losing
-   * values are overwritten, or they could win afterwards, because the actor breaks ties in time.
+   * Rewrites an entry: first its tombstone, if any, then each field's winning value. It overwrites
+   * the losing values. Otherwise one could win afterwards, because the actor decides between writes
+   * with equal timestamps.
    */
   private void adopt(Entry entry) {
     List<Cell> removals = new ArrayList<>();
@@ -397,7 +398,10 @@ final class Draft {
     return new Dot(author, clock.head(author) + 1);
   }
 
-  /** The rank is stored as the write's time, so that every release picks the same winner. */
+  /**
+   * Returns a timestamp that ranks earlier creations higher. Every release compares timestamps, and
+   * so picks the same winner.
+   */
   private long firstWinsHlc(List<Cell> overwritten) {
     return overwritten.stream()
         .filter(cell -> !cell.isRemoval())

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     100 bytes per change) is split into several.
  * @param pendingBytesMax the queue size above which transactions are refused; a larger transaction
  *     is accepted if the queue is empty
- * @param removalsKept the minimum time for which a tombstone is kept
+ * @param removalsKept the minimum time for which a single node keeps a tombstone; ignored in a
+ *     cluster
  * @param codec encodes values for the disk
  * @param conflicts resolves concurrent writes
  * @param time the wall clock

@@ -92,8 +92,8 @@ public record CallRequest(
 
   /**
    * Marks the call as safe to run twice. The router then repeats it if its callee is lost, and a
-   * recovering client repeats it if its session is lost. A later {@link #withAttributes} replaces
-   * the mark.
+   * recovering client repeats it if its session is lost. A later {@link #withAttributes} keeps the
+   * mark.
    */
   public CallRequest withIdempotent() {
     Map<String, Object> attributes = new HashMap<>(options.attributes());

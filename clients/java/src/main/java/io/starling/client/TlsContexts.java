@@ -73,7 +73,7 @@ final class TlsContexts {
     try {
       return ByteBuffer.wrap(Files.readAllBytes(file));
     } catch (IOException e) {
-      return ByteBuffer.allocate(0); // Building the context reports the file.
+      return ByteBuffer.allocate(0); // build() reports the unreadable file.
     }
   }
 

@@ -6,8 +6,9 @@
  * {@link io.starling.client.Invocation}.
  *
  * <p>Threads: the public methods may be called from any thread and never block, except {@link
- * io.starling.client.WampClient#close()}. Futures are completed and handlers are called on the
- * client's executor, never on its event loop; see {@link io.starling.client.WampClient}.
+ * io.starling.client.WampClient#close()} and proxy methods that return no future. Futures are
+ * completed and handlers are called on the client's executor. A direct executor runs them on the
+ * event loop; see {@link io.starling.client.WampClient}.
  */
 @NullMarked
 package io.starling.client;

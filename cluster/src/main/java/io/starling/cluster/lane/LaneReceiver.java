@@ -138,7 +138,7 @@ final class LaneReceiver {
     return hasOutputRoom && awaited == null;
   }
 
-  /** The end of a link fails its calls and questions. */
+  /** Returns whether a message is void, because the link's end has failed its call or request. */
   private boolean isObsolete(NodeMessage message) {
     return hasLeftLink && !LinkOrder.outlastsLink(message);
   }

@@ -73,7 +73,7 @@ public final class LinkMemory {
     return free() < 0;
   }
 
-  /** Only messages that cannot be refused get this far. */
+  /** Returns whether usage exceeds 150%, which only messages that cannot be refused can cause. */
   boolean isExhausted() {
     return used.get() > size + size / 2;
   }

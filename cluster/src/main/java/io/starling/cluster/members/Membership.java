@@ -327,7 +327,7 @@ public final class Membership implements Plane<MemberMessage> {
       if (before.get(id) == null) {
         expectFirstLink(id, now, out);
       } else if (!isExpected(id) && !missing.contains(id) && !hasStopped(id)) {
-        expect(id, now + PATIENCE_AT_FIRST, out); // It has started again.
+        expect(id, now + PATIENCE_AT_FIRST, out); // The member has restarted.
       }
     }
     recordMissing();

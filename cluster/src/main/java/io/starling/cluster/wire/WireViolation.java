@@ -8,7 +8,7 @@ public final class WireViolation extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Makes a violation with a text for the logs of both nodes. */
+  /** Creates a violation whose message appears in the logs of both nodes. */
   public WireViolation(String text) {
     super(text, null, false, false);
   }

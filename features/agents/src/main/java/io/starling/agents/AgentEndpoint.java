@@ -152,7 +152,7 @@ public final class AgentEndpoint {
     return kept.size();
   }
 
-  /** Refuses new requests. Without its links, the node would say that tools do not exist. */
+  /** Refuses new requests. Without its cluster links, the node would report tools as missing. */
   public void stop() {
     isStopping = true;
   }
@@ -239,7 +239,7 @@ public final class AgentEndpoint {
         : error;
   }
 
-  /** Returns the agent's WAMP session, or logs in again if it has expired. */
+  /** Returns the agent's WAMP session, or logs in again if it has ended. */
   private ActingSession login(ActingSession first, Credential credential, Origin origin) {
     if (first.isOpen()) {
       return first;

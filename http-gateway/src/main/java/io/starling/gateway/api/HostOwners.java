@@ -16,9 +16,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the realms that a host belongs to. Among the realms whose APIs name it, that is the one
- * whose name it has, or else those that use more of it than {@linkplain #staysBelowRealmUri the
- * paths with their URI}. The master realm counts only if no tenant names the host.
+ * Finds a host's owners among the realms whose APIs name the host. If the host is named after one
+ * of these realms, that realm owns it. Otherwise the owners are the realms that use more than
+ * {@linkplain #staysBelowRealmUri the paths with their URI}. The master realm counts only if no
+ * tenant names the host.
  *
  * <p>Threads: immutable.
  */

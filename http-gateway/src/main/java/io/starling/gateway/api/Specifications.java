@@ -221,7 +221,10 @@ final class Specifications implements DocumentHandler<Specification> {
     edit.store(edit.document().with(api.keptAs(kept.text(), kept)));
   }
 
-  /** The configuration is the loader of its APIs, whereas a call may bring a tenant's export. */
+  /**
+   * Returns whether a stored API is confined. An unknown reach counts only in a call, which may
+   * load a tenant's export. The configuration's own APIs are not from a tenant.
+   */
   private boolean isConfinedFor(Edit<Specification> edit, Specification stored) {
     return edit.call() == null
         ? stored.reach() == Specification.Reach.CONFINED
@@ -270,7 +273,10 @@ final class Specifications implements DocumentHandler<Specification> {
     }
   }
 
-  /** Omits distant APIs, unless a path is contested: any API can then decide who serves it. */
+  /**
+   * Returns the state with only the APIs that can conflict with the added ones. If a path is
+   * contested, it includes all APIs, because any of them can decide who serves that path.
+   */
   private State stateAround(List<Specification> added, Edit<Specification> edit) {
     if (!state.claims.isUncontested()) {
       return edit.isPreview() ? stateOf(edit.existing()) : state;

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the APIs that a tenant loads away from the hosts and base paths of other realms. An API
- * keeps what it has already.
+ * Keeps the APIs that a tenant loads away from the hosts and base paths of other realms. A reloaded
+ * API keeps the hosts and paths that it already has.
  *
  * <p>Threads: belongs to one load.
  */
@@ -101,7 +101,10 @@ final class TenantBounds {
     return api.places().stream().map(PathTable.Place::pattern).toList();
   }
 
-  /** APIs without a host count where they answer, unless the host has the tenant's name. */
+  /**
+   * Returns the base paths on a host. They include those of hostless APIs that answer there, unless
+   * the host is named after the tenant.
+   */
   private BasePaths basesOn(String host) {
     boolean isOwn = HostOwners.namesake(host, realms).filter(tenant::equals).isPresent();
     return new BasePaths(

@@ -33,7 +33,9 @@ public record SecurityKeys(
 
   public static final String PASSWORD_FLOW = "resource_owner_password_credentials";
 
-  /** An unknown key is no misspelling if the key that it resembles is written too. */
+  /**
+   * Reads the keys. An unknown key is not reported as a typo if the similar key is also present.
+   */
   public static SecurityKeys of(Location at) {
     List<String> set = Schema.of(SecurityKeys.class).names().stream().filter(at::names).toList();
     Map<?, ?> keys = new LinkedHashMap<>(at.value() instanceof Map<?, ?> map ? map : Map.of());

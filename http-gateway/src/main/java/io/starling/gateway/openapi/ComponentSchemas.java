@@ -47,7 +47,10 @@ final class ComponentSchemas {
     return new SchemaView(Map.of("components", Map.of("schemas", all)), schema);
   }
 
-  /** The schema becomes a component too, if a reference leads to it and not to a definition. */
+  /**
+   * Turns a schema's definitions into components. The schema itself becomes one too, if a reference
+   * points into it but outside its definitions.
+   */
   private Object moved(String owner, Map<?, ?> schema) {
     Map<String, String> names = new LinkedHashMap<>();
     Map<?, ?> body = new LinkedHashMap<>(schema);

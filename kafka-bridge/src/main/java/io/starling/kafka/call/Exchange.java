@@ -126,7 +126,7 @@ final class Exchange implements Services.Service, AutoCloseable {
     Runnable request = () -> ask(id);
     try {
       sending.execute(request);
-    } finally { // A call that meets a closing rule must end too.
+    } finally { // Time out even if a closing rule rejects the request.
       answer.completeOnTimeout(
           () -> timedOut(call, request), rule.timeout().toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -121,7 +121,7 @@ public final class Writers implements BrokerBridge.Unsent {
         });
   }
 
-  /** Counts for the connection if a damaged record does not show its document. */
+  /** Returns a document's counters, or the connection's if a damaged record has no document id. */
   private Traffic trafficOf(String document, String connection) {
     return traffic.apply(
         document.equals(RecordForm.UNKNOWN_DOCUMENT) ? "connection " + connection : document);

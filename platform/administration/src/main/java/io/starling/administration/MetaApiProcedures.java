@@ -226,7 +226,7 @@ final class MetaApiProcedures {
   static long id(AdminCall call) {
     return switch (call.call().args().getLast()) {
       case Long id -> id;
-      case Double id when id == Math.rint(id) -> id.longValue(); // As JavaScript may write it.
+      case Double id when id == Math.rint(id) -> id.longValue(); // JavaScript can send a float.
       case null, default -> throw AdminException.invalid("the last argument must be a numeric id");
     };
   }

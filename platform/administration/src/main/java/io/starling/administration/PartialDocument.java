@@ -40,7 +40,7 @@ final class PartialDocument {
   /** Keys that stay without a warning, because keeping them surprises nobody. */
   private static final Set<String> HARMLESS = Set.of("description", "meta", "password");
 
-  /** More names would hide the others. */
+  /** The maximum number of names in a list, so that a warning stays readable. */
   private static final int NAMES_MAX = 5;
 
   private final Realm present;
@@ -246,7 +246,10 @@ final class PartialDocument {
     return all;
   }
 
-  /** Otherwise one bad message from a device would make the next deployment need force. */
+  /**
+   * Adds the unlisted histories of MQTT dead letters. Otherwise one bad message from a device would
+   * make the next deployment need {@code force}.
+   */
   private List<@Nullable Object> withMqttDeadLetters(List<?> listed) {
     Map<String, HistorySettings> unlisted = Histories.byName(present.definition().histories());
     for (Object entry : listed) {
@@ -285,7 +288,7 @@ final class PartialDocument {
 
   private void addNeededGroups(Map<String, @Nullable Object> all) {
     List<@Nullable Object> groups = new ArrayList<>(items(document.get(GROUPS)));
-    Set<Object> there = new HashSet<>(items(document.get("unresolved"))); // These stay missing.
+    Set<Object> there = new HashSet<>(items(document.get("unresolved"))); // Never added.
     groups.forEach(group -> there.add(String.valueOf(Untyped.dict(group).get("name"))));
     Deque<Map<String, @Nullable Object>> members = new ArrayDeque<>();
     items(document.get("users")).forEach(user -> members.add(Untyped.dict(user)));

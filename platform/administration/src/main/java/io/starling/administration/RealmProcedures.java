@@ -439,7 +439,10 @@ final class RealmProcedures {
     return difference;
   }
 
-  /** A customer may have signed up with a name before it was added to the document. */
+  /**
+   * Warns of promoted users who keep their passwords. A customer may have signed up with such a
+   * name before it was added to the document.
+   */
   private static void warnOfKeptPasswords(
       AdminCall call, Map<String, @Nullable Object> document, Set<String> promoted) {
     List<String> names =

@@ -25,7 +25,7 @@ record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
   private static final int COMPARED_MAX = 50_000;
 
   /**
-   * Counts them; waits for the disks.
+   * Counts the unread events; waits for the disks.
    *
    * @param successor the history in which the reader would continue, if any
    * @param deadline by {@link System#nanoTime}
@@ -47,7 +47,7 @@ record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
   }
 
   /**
-   * Counts those up to a position; waits for the disks.
+   * Counts the unread events up to a position; waits for the disks.
    *
    * @param last null if it is unknown; then only a reader without unread events is sure to lose
    *     none
@@ -115,7 +115,7 @@ record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
 
     @Override
     public void missed(long events) {
-      // They expired before the deletion.
+      // These events have already expired, so deleting the history does not lose them.
     }
 
     @Override

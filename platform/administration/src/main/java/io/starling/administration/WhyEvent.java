@@ -73,7 +73,10 @@ record WhyEvent(
     return arrival;
   }
 
-  /** A group's member has no subscription in the router, which is no obstacle for it. */
+  /**
+   * Returns whether a queue explains a session. A group's member receives events without a
+   * subscription in the router.
+   */
   private static boolean isExplainedBy(List<Queue> queues, Map<?, ?> session) {
     long id = WhyEvidence.number(session, "session");
     return queues.stream()
@@ -214,7 +217,10 @@ record WhyEvent(
     return cause;
   }
 
-  /** It is unknown which of the user's sessions would publish, but that one would get nothing. */
+  /**
+   * Returns whether {@code exclude_me} can exclude one of these sessions. It is unknown which of
+   * the user's sessions would publish.
+   */
   private static boolean excludesPublisher(Map<?, ?> options, String publisher, List<?> sessions) {
     return !Boolean.FALSE.equals(options.get("exclude_me"))
         && sessions.stream()

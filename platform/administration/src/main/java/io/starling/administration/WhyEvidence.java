@@ -25,7 +25,7 @@ final class WhyEvidence {
   /**
    * A subscription, registration or connection that ended against its client's wish.
    *
-   * @param time rounded to seconds
+   * @param time truncated to seconds
    */
   record Ending(Fate cause, long session, String authid, Instant time) {
 
@@ -88,7 +88,7 @@ final class WhyEvidence {
     return endings(lossesOf(request, uri), Fate.REVOKED, Fate.BRIDGE_DISCONNECTED);
   }
 
-  /** Returns the latest matching registration that was refused because its client cannot serve. */
+  /** Returns the latest matching registration that was refused as an unsupported feature. */
   Optional<Map<?, ?>> unsupportedRegistration(Uri procedure) {
     return lossesOf(MessageType.REGISTER, procedure)
         .filter(loss -> Fate.FEATURE_NOT_SUPPORTED.label().equals(loss.get("cause")))
@@ -124,7 +124,7 @@ final class WhyEvidence {
                             timeOf(loss))));
   }
 
-  /** Returns the time of a loss or a refused login, rounded to seconds. */
+  /** Returns the time of a loss or a refused login, truncated to seconds. */
   static Instant timeOf(Map<?, ?> entry) {
     return Instant.ofEpochMilli(number(entry, "time")).truncatedTo(ChronoUnit.SECONDS);
   }

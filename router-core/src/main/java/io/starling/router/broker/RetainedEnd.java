@@ -33,7 +33,7 @@ record RetainedEnd(Membership membership, long count, long omitted) implements M
     Replay replay = membership.replay();
     if (replay == null) {
       subscriber.peer.send(event());
-    } else if (!replay.owesEnd()) { // Otherwise it has started again, and sends its own notice.
+    } else if (!replay.owesEnd()) { // A restarted replay sends its own notice.
       subscriber.replays().hold(replay, event());
     }
   }

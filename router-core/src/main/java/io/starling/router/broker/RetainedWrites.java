@@ -384,7 +384,10 @@ public final class RetainedWrites {
         change.topic(), new ClearRetained.Options(null, null, change.revision()), change.stamp());
   }
 
-  /** An event that found no room has left only a tombstone that is no newer than the event. */
+  /**
+   * Replies whether an event is on disk. If there was no room for it, the topic has only a
+   * tombstone that is no newer than the event.
+   */
   private void confirmReplica(ConfirmRetained request, MetaCall call, Consumer<Boolean> reply) {
     Long stamp = request.event().stamp();
     boolean hadNoRoom =

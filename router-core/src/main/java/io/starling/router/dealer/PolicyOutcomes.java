@@ -68,7 +68,7 @@ final class PolicyOutcomes {
     }
   }
 
-  /** Otherwise one caller with a tiny timeout could eject healthy callees. */
+  /** Short timeouts are not failures, or one caller could eject healthy callees. */
   private static boolean hadEnoughTime(long nanos, Ejection rule) {
     return nanos >= rule.minTimeout().toNanos();
   }

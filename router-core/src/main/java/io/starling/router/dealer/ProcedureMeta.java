@@ -269,7 +269,7 @@ final class ProcedureMeta {
     call.result();
   }
 
-  @SuppressWarnings("NullAway") // A dict can contain nulls, which the attribute type omits.
+  @SuppressWarnings("NullAway") // A dict can contain nulls, despite the return type.
   private static @Nullable Map<String, Object> asValues(
       @Nullable Map<String, @Nullable Object> given) {
     return given;

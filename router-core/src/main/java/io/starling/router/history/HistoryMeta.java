@@ -313,7 +313,10 @@ public final class HistoryMeta {
     }
   }
 
-  /** A node that was offline may still have an earlier realm of the same name. */
+  /**
+   * Answers another node's search. It finds nothing in another incarnation of the realm, which a
+   * node that was offline may still have.
+   */
   private void tellEvents(FindEvents request, MetaCall call) {
     ReadableValues readable = new ReadableValues(call.loop().payloads(), null, Integer.MAX_VALUE);
     Consumer<List<FoundEvent>> reply =

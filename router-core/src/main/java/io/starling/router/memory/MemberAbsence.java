@@ -64,7 +64,10 @@ final class MemberAbsence {
     return isOver;
   }
 
-  /** A cluster counts as whole without a member that is down for a day, but it can return. */
+  /**
+   * Returns whether this node has caught up with every member. {@code isWhole} alone ignores a
+   * member that has been down for a day, which can still return.
+   */
   private static boolean isComplete(RemoteRoutes nodes) {
     return nodes.isWhole()
         && nodes.nodes().stream()

@@ -82,7 +82,7 @@ final class EventFences {
     asked.forEach(node -> nextRound(new Key(realm, node, request)).callers.add(passed));
   }
 
-  /** A round that has started does not cover the events since then. */
+  /** Returns a round that has not started, because a running one does not cover later events. */
   private Round nextRound(Key key) {
     Round latest = rounds.get(key);
     if (latest != null && !latest.hasStarted) {
@@ -127,7 +127,7 @@ final class EventFences {
       }
     }
 
-    /** The end of a link overtakes the events that wait here. */
+    /** Returns whether to wait for a node's queued events, which the end of its link overtakes. */
     private boolean awaitsLastEvents() {
       return key.request instanceof Fence
           && key.node.hasUnroutedEvents()

@@ -68,7 +68,7 @@ final class DynamicRights implements DynamicPermissions {
 
   private void handle(Session session, Message message, AccessRequest request, Decision decision) {
     if (decision.refusal() != null) {
-      session.verdict = null; // A contract violation would reveal the schema.
+      session.verdict = null; // Reporting a contract violation would reveal the schema.
     }
     with(new Current(session, request, decision), () -> session.handleNow(message));
   }
@@ -118,7 +118,7 @@ final class DynamicRights implements DynamicPermissions {
         };
   }
 
-  /** A call of a presence procedure is a question about the room in its first argument. */
+  /** Returns the access request for the room in a presence call's first argument, or null. */
   private @Nullable AccessRequest presenceQuestion(Session session, Call call) {
     Action action = PresenceUris.actionOf(call.procedure());
     String room = action == null ? null : firstString(call.payload());
@@ -129,7 +129,7 @@ final class DynamicRights implements DynamicPermissions {
     return asks(session, action, topic, MatchPolicy.EXACT) ? AccessRequest.of(action, topic) : null;
   }
 
-  /** The start of a task is a question about the procedure in its first argument. */
+  /** Returns the access request for the procedure that a new task would call, or null. */
   private @Nullable AccessRequest taskQuestion(Session session, Call start) {
     String procedure = firstString(start.payload());
     return procedure != null && asks(session, Action.CALL, Uri.of(procedure), MatchPolicy.EXACT)

@@ -103,7 +103,7 @@ final class TestamentMeta {
     call.result();
   }
 
-  /** The empty inquiry waits for the testaments that are still being authorized. */
+  /** Removes testaments. The empty access check first waits for those still being authorized. */
   private void flush(MetaCall call) {
     Session session = session(call);
     Testaments.Scope scope = scope(call);

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets parts of the node join realms without a proof, to serve procedures there. They are
+ * Lets parts of the node join realms without credentials, to serve procedures there. They are
  * recognized by an origin that no external connection can have.
  *
  * <p>Threads: safe for all.
@@ -138,7 +138,7 @@ public final class NodeLogins {
     long created = hello.authExtra().get(USER_CREATED) instanceof Long millis ? millis : 0;
     if (hello.authExtra().get(AS_EXTERNAL_USER) instanceof List<?> given) {
       List<String> groups = given.stream().map(String::valueOf).toList();
-      boolean isAnonymous = groups.equals(List.of(Role.ANONYMOUS.toString())); // Never a group.
+      boolean isAnonymous = groups.equals(List.of(Role.ANONYMOUS.toString())); // A reserved name.
       Rights rights = isAnonymous ? Rights.ANONYMOUS : Rights.vouched(authid, Copies.ofSet(groups));
       String role = Authrole.of(BindingDenials.chosen(groups));
       String endpoint = (String) hello.authExtra().get(ENDPOINT);

@@ -145,7 +145,7 @@ public final class Findings {
     }
   }
 
-  /** An edit refuses such a grant, but a store can have one. */
+  /** Reports a star in a grant's URI. Edits refuse it, but a stored grant can have one. */
   private void lookAt(Grant grant) {
     String uri = grant.resource().uri().text();
     if (UriPatterns.hasStar(uri)) {

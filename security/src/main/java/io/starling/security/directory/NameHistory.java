@@ -38,7 +38,7 @@ public record NameHistory(long createdMillis, long deletedMillis, long writtenMi
     if (!hasAllChanges || writtenMillis < sinceMillis) {
       return UserStatus.AWAITED;
     }
-    // The holder has outlasted the newer user's creation, so that user was not a successor.
+    // The holder still existed when the newer user was created, so the two were concurrent.
     return createdMillis > deletedMillis ? UserStatus.MERGED : UserStatus.OVERRULED;
   }
 }

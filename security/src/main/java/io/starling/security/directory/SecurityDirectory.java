@@ -48,7 +48,7 @@ public final class SecurityDirectory implements RealmDirectory {
   /** The kind of the stored entries that record a user's deletion. Their id is the username. */
   public static final String DELETED_USER = "deleted_user";
 
-  /** These entries expire, or a realm whose users come and go would fill its quota with them. */
+  /** How long a deletion is recorded. Without an expiry, user churn would fill a realm's quota. */
   public static final Duration DELETED_USER_KEPT = Duration.ofDays(30);
 
   private final Map<Uri, Realm> realms = new ConcurrentHashMap<>();

@@ -250,7 +250,9 @@ public final class PasswordDocument {
     };
   }
 
-  /** Bytes in Base64; of any length with {@code length} 0. */
+  /**
+   * Decodes exactly {@code length} bytes from Base64, or at least 8 if that is 0; null on error.
+   */
   private static byte @Nullable [] bytes(Location data, String key, int length) {
     String text = text(data, key);
     try {

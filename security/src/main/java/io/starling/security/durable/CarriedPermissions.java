@@ -132,7 +132,10 @@ final class CarriedPermissions {
     return update;
   }
 
-  /** A mark that is ahead of the store's clock can also be ahead of its witness. */
+  /**
+   * Returns a grant's carried permissions that have no witness. It skips marks that the store's
+   * clock does not cover, because their witnesses may not have arrived yet.
+   */
   private static Set<String> revokedIn(View view, Entry entry) {
     Set<String> revoked = new HashSet<>();
     for (Cell cell : entry.cells()) {

@@ -95,7 +95,10 @@ final class Declarations {
         .toList();
   }
 
-  /** A realm that was created after the edit only has the name of the one that left. */
+  /**
+   * Returns whether a realm was removed from the configuration. A realm that was created after that
+   * edit is a different realm with the same name.
+   */
   private boolean hasLeftTheConfiguration(Key realm) {
     Entry edit = store.get(PastDeclarations.edit(realm));
     Entry stored = store.get(realm);
@@ -230,7 +233,7 @@ final class Declarations {
   /** Returns whether an object was never declared, as far as a node with an empty disk knows. */
   private boolean isUnknown(Key key, PastDeclarations past, @Nullable Realm there) {
     if (there == null) {
-      return store.view().incarnation(key.realm()) == 0; // Else it was deleted.
+      return store.view().incarnation(key.realm()) == 0; // A deleted realm has a higher one.
     }
     return !lacksNotes && !past.edits().containsKey(key) && !isThere(key);
   }
@@ -480,7 +483,7 @@ final class Declarations {
         .withHistories(histories);
   }
 
-  /** A declared user's trust level was deleted with them, and returns with them. */
+  /** Restores the declared trust levels of re-created users. Deleting a user deletes the level. */
   private RealmDefinition withLevelsOfNewUsers(
       RealmDefinition definition, DeclaredRealm realm, List<User> users) {
     Realm there = durable.call(draft -> present(draft, realm.uri()));

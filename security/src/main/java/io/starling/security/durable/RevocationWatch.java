@@ -22,7 +22,10 @@ final class RevocationWatch implements Listener {
   private final Store store;
   private final Consumer<Uri> onRevoked;
 
-  /** The realms with new marks or removed witnesses, until their grants have arrived completely. */
+  /**
+   * The realms to check, because a grant has new marks or a witness was removed. A realm stays here
+   * until its grants have replicated completely.
+   */
   private final Set<String> unchecked = new TreeSet<>();
 
   RevocationWatch(Store store, Consumer<Uri> onRevoked) {

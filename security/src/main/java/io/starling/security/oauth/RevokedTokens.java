@@ -96,7 +96,10 @@ public final class RevokedTokens {
     idListeners.add(listener);
   }
 
-  /** Extends each change on this node that revokes a token or a login, whose id the entry has. */
+  /**
+   * Registers a callback that adds writes to each local revocation of a token or a login. It gets
+   * the revocation's entry, which has the revoked id.
+   */
   public void alongWith(BiConsumer<SecretStore.Entry, SecretStore.Writing> consequence) {
     consequences.add(consequence);
   }
@@ -110,7 +113,10 @@ public final class RevokedTokens {
     }
   }
 
-  /** Runs a task under the read lock if a condition holds. Returns whether it ran. */
+  /**
+   * Runs a task if a condition holds, and returns whether it ran. The read lock keeps revocations
+   * from being reported in between.
+   */
   boolean whileUnchanged(BooleanSupplier condition, Runnable work) {
     lock.readLock().lock();
     try {

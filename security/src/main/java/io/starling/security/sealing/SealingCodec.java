@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * and field, so it cannot be decrypted in another place. Entry names are not encrypted.
  *
  * <p>Layout: the byte 1, the key id (4 bytes), a random nonce (12 bytes), the value with its tag.
- * Other values are plaintext from before a key was set; these are CBOR maps, which never begin with
- * 1. With random nonces a key is safe for 2^32 values, and each checkpoint encrypts all values
- * again: rotate the key long before.
+ * Any other value is plaintext, written without a key. Plaintext must therefore never begin with
+ * the byte 1; CBOR maps and printable text do not. With random nonces a key is safe for 2^32
+ * values, and each checkpoint encrypts all values again: rotate the key long before.
  *
  * <p>Threads: safe for all.
  */

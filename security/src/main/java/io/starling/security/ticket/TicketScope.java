@@ -32,8 +32,8 @@ public enum TicketScope {
   }
 
   /**
-   * Returns the name in tickets, and the last component of the resource of the permission to issue
-   * it.
+   * Returns the scope's name in tickets. The resource URI of a grant to issue such tickets ends
+   * with this name.
    */
   public String wireName() {
     return name().toLowerCase(Locale.ROOT);

@@ -70,7 +70,10 @@ final class ValidTickets {
             .toList();
   }
 
-  /** Returns whether a ticket of a realm or its single sign-on realm is stored, even if expired. */
+  /**
+   * Returns whether a ticket of a realm or its single sign-on realm is stored, even if expired. It
+   * is false if the ticket's user is missing or disabled, or if its signing key is missing.
+   */
   boolean isStored(Uri realm, String authid, String id) {
     Uri sso = ssoOf(realm);
     return find(realm, authid, id) != null || (sso != null && find(sso, authid, id) != null);

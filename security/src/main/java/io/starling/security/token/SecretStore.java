@@ -35,7 +35,7 @@ public interface SecretStore {
    * @param realm the realm with which it is deleted
    * @param kind its type
    * @param id unique among those of a kind in a realm
-   * @param value text in JSON
+   * @param value text, whose format depends on the kind
    * @param expires when it may be deleted; null for never
    */
   record Entry(Uri realm, String kind, String id, String value, @Nullable Instant expires) {

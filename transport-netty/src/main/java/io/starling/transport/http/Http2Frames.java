@@ -30,8 +30,9 @@ final class Http2Frames extends WholeFrames {
   private static final int HEADER_BLOCK = 2 * HttpPipeline.HEADERS_MAX;
 
   /**
-   * A client waits for the acknowledgement of a PING or SETTINGS frame before it sends many more.
-   * Netty's own limit is 10,000, and it waits for the client to read a GOAWAY frame.
+   * The connection is cut above this many unwritten PING and SETTINGS acknowledgements; a normal
+   * client waits for them. Netty's own limit is 10,000, and Netty then waits for the client to read
+   * a GOAWAY frame.
    */
   private static final int UNWRITTEN_ACKS_MAX = 256;
 

@@ -73,7 +73,10 @@ final class WampFrames {
     return SendResult.SENT;
   }
 
-  /** The burst does not count a refused message, so its room must not wait for the flush. */
+  /**
+   * Discards a refused message. A large buffer shrinks at once instead of at the flush, because the
+   * burst limit does not count that memory.
+   */
   private static void rollBack(ByteBuf out, int start) {
     out.writerIndex(start);
     if (out.writableBytes() > SPARED) {

@@ -165,7 +165,7 @@ public final class TlsContext {
    */
   public synchronized void reload() throws IOException {
     if (settings.identity() instanceof TlsSettings.Development) {
-      use(credentials(), clients); // It renews itself.
+      use(credentials(), clients); // A development certificate renews itself.
     }
     readChanged();
   }

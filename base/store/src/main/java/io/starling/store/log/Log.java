@@ -106,7 +106,8 @@ public final class Log implements Closeable {
    * Opens or creates a log, and replays it.
    *
    * @throws DamagedException if acknowledged data is missing or corrupt, unless the settings allow
-   *     truncating it; regardless of the settings if no checkpoint is intact
+   *     truncating it; regardless of the settings if all checkpoints are damaged and the log no
+   *     longer starts at record 1
    */
   public static Log open(Disk disk, LogSettings settings, Replay replay) throws IOException {
     return recovered(disk, settings, replay);

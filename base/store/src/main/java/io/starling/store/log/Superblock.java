@@ -27,7 +27,8 @@ final class Superblock implements Closeable {
    *
    * @param sequence counts the writes; the slot with the higher value is current
    * @param node the identity of the node
-   * @param generation counts how often the log was found damaged and cut
+   * @param generation starts at 1, and rises when recovery truncates a damaged log and on {@code
+   *     Journal.renew}
    * @param epoch counts how often the store was opened
    * @param acknowledged all records up to this number were synced
    */

@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A peer has violated the protocol. Its session ends with ABORT {@code
- * wamp.error.protocol_violation} (WAMP, "Protocol Violations"), unless the request can be
- * identified and fail alone. The message says what was found and expected, and is sent to the peer.
- * It has no stack trace, because a peer can cause it at will.
+ * wamp.error.protocol_violation} (WAMP, "Protocol Violations"), unless the bad request can be
+ * identified. Then only that request fails. The message says what was found and expected, and is
+ * sent to the peer. It has no stack trace, because a peer can cause it at will.
  */
 public final class ProtocolViolation extends RuntimeException {
 
@@ -45,7 +45,7 @@ public final class ProtocolViolation extends RuntimeException {
     return position;
   }
 
-  /** Returns the request that fails alone, or null if the session must end. */
+  /** Returns the request to fail while the session continues, or null if the session must end. */
   public @Nullable BadRequest request() {
     return request;
   }

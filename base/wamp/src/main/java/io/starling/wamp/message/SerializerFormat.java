@@ -23,9 +23,7 @@ public enum SerializerFormat {
     return wireName;
   }
 
-  /**
-   * Returns the WebSocket subprotocol; batched is for several messages in one WebSocket message.
-   */
+  /** Returns the unbatched WebSocket subprotocol, such as {@code wamp.2.json}. */
   public String subprotocol() {
     return "wamp.2." + wireName;
   }

@@ -60,7 +60,9 @@ final class PublishOptionsCodec extends DictCodec<PublishOptions> {
         Boolean.FALSE.equals(discloseMe));
   }
 
-  /** Shares the instance without lists, so that a reference comparison detects it. */
+  /**
+   * Returns {@code Receivers.ALL} if there are no lists, so that a reference comparison detects it.
+   */
   private static Receivers receivers(Receivers read) {
     return read.equals(Receivers.ALL) ? Receivers.ALL : read;
   }

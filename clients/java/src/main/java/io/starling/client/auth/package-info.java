@@ -4,7 +4,7 @@
  * <p>Start here: {@link io.starling.client.auth.Authentication}.
  *
  * <p>Threads: everything here is immutable. Key derivation is slow, so challenges are answered on
- * the client's executor, never on an event loop.
+ * the client's executor. A direct executor answers them on the event loop.
  */
 @NullMarked
 package io.starling.client.auth;

@@ -232,7 +232,7 @@ final class JacksonPayloads {
   }
 
   private @Nullable Object readValue(JsonParser parser, JavaType type) throws IOException {
-    // The following arguments are trailing tokens.
+    // Jackson would refuse the later arguments as trailing tokens.
     return mapper
         .readerFor(type)
         .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

@@ -124,13 +124,13 @@ final class Caller {
                 + " executed",
             null);
       }
-      throw ended; // A retry is useless, or the error says when to retry.
+      throw ended; // Unchanged: this error is permanent, or has its own retry delay.
     }
   }
 
   /**
-   * Charges the response before it is written. It has the values as JSON text, that text in quotes,
-   * and the values again as structured content.
+   * Charges the response's memory before it is written. A structured value takes up to three
+   * copies: JSON text, that text in quotes, and the structured content.
    */
   private static CallOutcome charged(
       CallOutcome outcome, int structuredCopies, Conversation agent) {

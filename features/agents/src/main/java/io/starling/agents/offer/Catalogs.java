@@ -225,7 +225,9 @@ public final class Catalogs {
     }
   }
 
-  /** The router lists every procedure if it cannot be asked for all prefixes in one call. */
+  /**
+   * Filters the router's list, which has every procedure if the prefixes do not fit in one call.
+   */
   private boolean isOffered(Map<?, ?> entry) {
     String uri = String.valueOf(entry.get("uri"));
     return !(entry.get("match") instanceof String match && !match.equals("exact"))

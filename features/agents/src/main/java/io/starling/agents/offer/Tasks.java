@@ -96,7 +96,10 @@ final class Tasks {
     return value(Caller.resultOf(outcome));
   }
 
-  /** Only what a blocking call would report as a JSON-RPC error is {@code failed} in MCP. */
+  /**
+   * Returns a finished task's state. It is {@code failed} only if a blocking call would return a
+   * JSON-RPC error.
+   */
   private Map<String, ?> finished(Map<String, ?> task, Conversation agent) {
     CallOutcome outcome = outcome(task);
     Offer tool = tool(Uri.of(RpcMessage.text(task, "procedure")), outcome, agent);

@@ -82,8 +82,10 @@ final class Tools {
   }
 
   /**
-   * An administrator's description hides whether a tool is imported; other callees ignore the
-   * request. If it has schemas, they describe the WAMP values, and the router may enforce them.
+   * Returns whether to ask for an imported tool's original MCP result. An administrator's
+   * description hides whether a tool is imported, so any such tool is asked; other callees ignore
+   * the option. A description with result or error schemas rules that out: they describe the WAMP
+   * values, and the router may enforce them.
    */
   private boolean asksForOriginal(Offer tool, Conversation agent) {
     Map<String, Object> description = written.of(agent.realm()).get(tool.uri);

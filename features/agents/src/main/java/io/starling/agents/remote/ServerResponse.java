@@ -244,7 +244,7 @@ final class ServerResponse implements AnswerReader {
     return (Map<?, ?>) Objects.requireNonNull(credentials.hideIn(message));
   }
 
-  /** Returns the message of a complete body, or null for an event stream. */
+  /** Returns the message of a complete body, or null for an event stream or an empty body. */
   private @Nullable Map<?, ?> whole(LongConsumer memory) {
     if (isBrokenStream()) {
       return null; // Treated as ended, because the stream can be resumed.

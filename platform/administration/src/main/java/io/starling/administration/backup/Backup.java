@@ -106,7 +106,7 @@ public record Backup(
    *
    * @param realms the realms to include; empty for all, plus the entries that belong to no realm
    * @param events null for a backup without events
-   * @return how many values were written
+   * @return the number of values and event chunks written
    * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   static long write(
@@ -118,7 +118,7 @@ public record Backup(
       @Nullable Events events)
       throws IOException {
     Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-    Files.createFile(file, OwnerOnly.file()); // Reserves the name, and so the temporary file.
+    Files.createFile(file, OwnerOnly.file()); // Also reserves the temporary file's name.
     try {
       Files.deleteIfExists(unfinished);
       Files.createFile(unfinished, OwnerOnly.file());

@@ -374,7 +374,7 @@ public final class Bootstrap {
         .log("the recovery token cannot be used");
   }
 
-  /** A node without an administrator returns to a token of its own. */
+  /** Revokes the recovery token, and generates a new bootstrap token if the node had one. */
   private void endRecovery() {
     if (recoveryToken != null) {
       setForms(List.of());

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The realms that a node's configuration declares, and the master realm, which always exists.
  *
- * <p>Threads: {@link #routing} from any; one at a time announces and lays documents.
+ * <p>Threads: {@link #routing} is safe for all. Only one thread at a time may call {@code announce}
+ * or {@code lay}.
  */
 public final class DeclaredRealms {
   private static final Logger LOG = LoggerFactory.getLogger(DeclaredRealms.class);

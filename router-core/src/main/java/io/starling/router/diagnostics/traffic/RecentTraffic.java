@@ -21,7 +21,7 @@ public final class RecentTraffic {
   /** Maximum number of subjects in one minute. */
   static final int SUBJECTS_MAX = 1 << 13;
 
-  /** Limits what long URIs add to one minute's subjects, because no account pays for them. */
+  /** Limits the extra bytes of long URIs in one minute, because no account is charged for them. */
   static final int EXCESS_BYTES_MAX = 256 << 10;
 
   private static final int ORDINARY_URI_BYTES = 128;
@@ -30,8 +30,9 @@ public final class RecentTraffic {
   static final int TOPICS_MAX = 1 << 10;
 
   /**
-   * When all slots are taken, only one in this many messages competes for one, because that costs
-   * more than counting. It is prime, so that subjects that alternate all get a chance.
+   * When all slots are taken, only one in this many messages competes for a slot, with the weight
+   * of them all, because competing costs more than counting. It is prime, so that subjects that
+   * alternate all get a chance.
    */
   private static final int ASKING = 17;
 

@@ -222,7 +222,7 @@ public record Place(
     return withScope(new Scope(scope.history, scope.generation, true));
   }
 
-  /** Returns the same position in the generation after that of another one. */
+  /** Returns this position in the generation that follows {@code previous}'s. */
   public Place succeeding(Place previous) {
     int next = Math.min(previous.generation() + 1, PlaceText.GENERATION_MAX);
     return withScope(new Scope(scope.history, next, scope.isComplete));
