@@ -208,7 +208,10 @@ public final class LocalClient {
     }
   }
 
-  /** Closes the connection without a GOODBYE, after the messages already sent. Idempotent. */
+  /**
+   * Closes the connection without a GOODBYE. Messages that wait while the router has paused reading
+   * are dropped. Idempotent.
+   */
   public void disconnect() {
     execute(this::end);
   }
