@@ -150,7 +150,7 @@ public record ClientConfig(
       this(connect, ping, close, pong, Duration.ZERO);
     }
 
-    /** Creates timeouts in which {@code pong} equals {@code ping}. */
+    /** Creates timeouts in which the pong timeout equals {@code ping}. */
     public Timing(Duration connect, Duration ping, Duration close) {
       this(connect, ping, close, ping);
     }

@@ -40,7 +40,7 @@ public record ClientLimits(
     requirePositive("eventBytesWaiting", eventBytesWaiting);
   }
 
-  /** Creates limits with an unlimited {@code eventBytesWaiting}. */
+  /** Creates limits without a bound on the bytes of waiting events. */
   public ClientLimits(
       int messageBytes,
       int outboundBytes,

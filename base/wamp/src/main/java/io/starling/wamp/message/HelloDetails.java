@@ -91,7 +91,7 @@ public record HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);
   }
 
-  /** Returns a copy with another {@code authextra}. */
+  /** Returns a copy with another {@code authExtra}. */
   public HelloDetails withAuthExtra(Map<String, Object> authExtra) {
     return new HelloDetails(
         roles, agent, authMethods, authid, authrole, authExtra, resume, handover, progress);

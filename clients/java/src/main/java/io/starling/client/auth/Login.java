@@ -23,7 +23,7 @@ public interface Login {
   /**
    * Verifies the router's proof of identity. It must not block.
    *
-   * @param authExtra WELCOME's {@code authextra}, or an empty map
+   * @param authExtra the extra authentication data of WELCOME, or an empty map
    * @throws IllegalArgumentException if the proof is wrong, which aborts the session
    */
   default void welcomed(Map<String, Object> authExtra) {}
