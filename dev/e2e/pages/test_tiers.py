@@ -15,7 +15,7 @@ JUNIT_TEST = re.compile(r'^ +@(Test|ParameterizedTest|TestFactory|RepeatedTest|A
 STARTED_BY = {
     'dev/e2e/js/accounts/recipe.test.mjs': ('dev/e2e/postgres/test_accounts_recipe.py', 'recipe.test.mjs'),
     'dev/e2e/js/accounts/server.test.mjs': ('dev/e2e/postgres/test_accounts_recipe.py', 'server.test.mjs'),
-    'dev/e2e/js/console/console.test.mjs': ('dev/e2e/cluster/test_console.py', 'console.test.mjs'),
+    **{str(path.relative_to(ROOT)): ('dev/e2e/cluster/test_console.py', '*.test.mjs') for path in E2E.glob('js/console/*.test.mjs')},
     'dev/e2e/js/console/counterparts.test.mjs': ('dev/e2e/cluster/test_console_counterparts.py', 'counterparts.test.mjs'),
     'dev/e2e/js/console/outbox.test.mjs': ('dev/e2e/postgres/test_failed_rows.py', 'outbox.test.mjs'),
     'dev/e2e/js/openid/openid.test.mjs': ('dev/e2e/cluster/test_openid.py', 'openid.test.mjs'),

@@ -20,7 +20,8 @@ export const killNodeC = () => process.kill(cluster.pids[2], 'SIGKILL');
 /** An address where nobody answers. */
 export const silent = cluster.silent;
 
-export const REALM = 'com.shop';
+/** Each file about one subject has its own realm, because the files share the nodes. */
+export const REALM = cluster.realm ?? 'com.shop';
 export const MASTER = 'starling.master';
 export const ADMINISTRATOR = 'night';
 export const PASSWORD = 'calm and dark';
@@ -30,10 +31,10 @@ export const MARKUP = '<img src=x onerror=alert(1)><b>bold';
 export const LONG = `com.shop.${'warehouse_of_the_northern_region'.repeat(5)}.restocked`;
 
 /** Calls a procedure of administration without the console. */
-export async function administer(procedure, args = [], node = a, kwargs = {}) {
+export async function administer(procedure, args = [], node = a, kwargs = {}, login = `${ADMINISTRATOR}:${PASSWORD}`) {
   const response = await fetch(`http://${node['admin-http']}/services/call`, {
     method: 'POST',
-    headers: { Authorization: `Basic ${btoa(`${ADMINISTRATOR}:${PASSWORD}`)}`, 'Content-Type': 'application/json' },
+    headers: { Authorization: `Basic ${btoa(login)}`, 'Content-Type': 'application/json' },
     body: JSON.stringify({ procedure: `starling.${procedure}`, args, kwargs }),
   });
   const body = await response.json();
@@ -100,10 +101,13 @@ export function leaveAll() {
   connections.filter((connection) => connection.isOpen).forEach((connection) => connection.close());
 }
 
-/** Makes the realm, with people who administer, observe and use it. */
+/** Creates the administrator if there is none, and the realm, with people who administer, observe and use it. */
 export async function found() {
   const user = (username, ...groups) => ({ username, password: PASSWORD, groups });
   const grant = (role, uri, ...permissions) => ({ roles: [role], uri, match: 'prefix', permissions });
+  await administer('user.get', [MASTER, ADMINISTRATOR])
+    .catch(() => administer('user.add', [MASTER, user(ADMINISTRATOR, 'administrators')], a, {}, `bootstrap:${bootstrapToken()}`));
+  await awaitConverged();
   await administer('realm.create', [{
     uri: REALM,
     description: MARKUP,
@@ -123,6 +127,6 @@ export async function found() {
       grant('otto', 'starling.session.list', 'wamp.call'),
     ],
   }]);
-  await administer('user.add', [MASTER, user('nina', 'observers')]);
+  await administer('user.get', [MASTER, 'nina']).catch(() => administer('user.add', [MASTER, user('nina', 'observers')]));
   await awaitConverged();
 }

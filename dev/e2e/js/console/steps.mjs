@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { launch } from '../lib/browser.mjs';
-import { leaveAll } from './cluster.mjs';
+import { ADMINISTRATOR, found, leaveAll, REALM } from './cluster.mjs';
 import { Person } from './person.mjs';
 
 const people = [];
@@ -24,6 +24,14 @@ export async function person(url) {
   return people.at(-1);
 }
 
+/** The start of a file about one subject: creates its realm, and returns the administrator, who has opened that realm. */
+export async function begin() {
+  await found();
+  const night = await (await person()).logIn(ADMINISTRATOR);
+  await night.go(`realms/${REALM}`);
+  return night;
+}
+
 /** A step that fails prints the page's text, and the later steps are skipped. */
 export function step(name, act) {
   test(name, async (t) => {
@@ -36,7 +44,7 @@ export function step(name, act) {
       assert.deepEqual(people.flatMap(({ faults }) => faults), []);
     } catch (failure) {
       hasFailed = true;
-      t.diagnostic(await people.findLast(({ page }) => !page.isClosed()).main.innerText());
+      t.diagnostic(await people.findLast(({ page }) => !page.isClosed())?.main.innerText() ?? 'no page is open');
       throw failure;
     }
   });
