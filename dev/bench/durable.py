@@ -11,9 +11,7 @@ import json
 import math
 import os
 import pathlib
-import socket
 import statistics
-import subprocess
 import sys
 import tempfile
 import time
@@ -154,19 +152,6 @@ def retained(options: argparse.Namespace) -> None:
             (host, lambda: publish(host, [ORDERS], seconds=options.seconds)))
 
 
-@contextlib.contextmanager
-def kafka() -> Iterator[str]:
-    with tempfile.TemporaryDirectory() as folder:
-        with socket.create_server(('127.0.0.1', 0)) as clients, socket.create_server(('127.0.0.1', 0)) as controller:
-            port = clients.getsockname()[1]
-            command = kafka_broker.prepare(pathlib.Path(folder), port, controller.getsockname()[1])
-        with subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as broker:
-            try:
-                yield f'127.0.0.1:{port}'
-            finally:
-                broker.kill()
-
-
 def baseline(options: argparse.Namespace) -> None:
     def start(name: str, rule_options: Mapping[str, bool], home: pathlib.Path | None = None) -> Host:
         host = Host(name, kafka__clients__default__brokers=address)
@@ -186,7 +171,7 @@ def baseline(options: argparse.Namespace) -> None:
     def both(title: str, load: Callable[[Host], int]) -> None:
         compare(f'{title}, against the baseline', options, (own, lambda: load(own)), (other, lambda: load(other)))
 
-    with kafka() as address, contextlib.ExitStack() as running:
+    with kafka_broker.running() as address, contextlib.ExitStack() as running:
         own, other = start('own', {}), start('other', {'acknowledge': True}, options.baseline)
         until(is_confirmed, 'Kafka confirms a record', pause=1)
         both('acknowledged events for Kafka, where the baseline has acknowledge: true', lambda host: publish(host, [KAFKA], seconds=options.seconds))

@@ -1,7 +1,12 @@
 """A Kafka broker from the class path that the build leaves."""
 
+import contextlib
 import os
 import pathlib
+import socket
+import subprocess
+import tempfile
+from collections.abc import Iterator
 
 _BUILT_CHECKOUT = pathlib.Path(os.environ.get('STARLING_E2E_BUILD', pathlib.Path(__file__).resolve().parents[2]))
 CLASS_PATH = _BUILT_CHECKOUT / 'kafka-bridge/target/broker.classpath'
@@ -25,3 +30,17 @@ def prepare(folder: pathlib.Path, port: int, controller: int) -> list[str]:
     (folder / 'server.properties').write_text(PROPERTIES.format(port=port, controller=controller), encoding='utf-8')
     classes = CLASS_PATH.read_text(encoding='utf-8').strip()
     return ['java', '-Xmx512m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', classes, 'kafka.Kafka', 'server.properties']
+
+
+@contextlib.contextmanager
+def running() -> Iterator[str]:
+    """Starts a broker in a temporary folder, and returns its address. Clients wait until it listens."""
+    with tempfile.TemporaryDirectory() as folder:
+        with socket.create_server(('127.0.0.1', 0)) as clients, socket.create_server(('127.0.0.1', 0)) as controller:
+            port = clients.getsockname()[1]
+            command = prepare(pathlib.Path(folder), port, controller.getsockname()[1])
+        with subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as broker:
+            try:
+                yield f'127.0.0.1:{port}'
+            finally:
+                broker.kill()

@@ -64,7 +64,7 @@ def test_pages_and_comments_use_existing_names():
     assert names <= {*TOOLS, 'long', 'release-check'}
 
 
-@pytest.mark.parametrize('name,suggestion', [('durabilty', 'durability'), ('kafka', 'kafka-trial')])
+@pytest.mark.parametrize('name,suggestion', [('durabilty', 'durability'), ('kafka', 'kafka-bridge or kafka-trial')])
 def test_an_unknown_name_gets_a_suggestion(name, suggestion):
     refused = run(name)
     assert refused.returncode == 2

@@ -60,6 +60,12 @@ TOOLS: list[Tool] = [
         'scripts/edge_trial.py', 'Bridges between clusters over an unreliable network (needs root)',
         CoveredBy('suite-network')),
     Script(
+        'bench/kafka_bridge.py', 'CPU time per message through the Kafka bridge, compared with a Java program',
+        Smallest('feature-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, KAFKA]), needs_jdk=True),
+    Script(
+        'bench/rabbitmq_bridge.py', 'CPU time per message through the RabbitMQ bridge, compared with a Java program',
+        Smallest('feature-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, LIBRARIES, RABBITMQ]), needs_jdk=True),
+    Script(
         'scripts/kafka-trial', 'The Kafka bridge under load, outages and takeovers',
         Smallest('protocol-trials', 'load 10000', minutes=4, needs=[NODE, KAFKA]), needs_jdk=True),
     Script(

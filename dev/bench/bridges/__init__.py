@@ -1,0 +1,1 @@
+"""Shared parts of the benchmarks that compare a bridge with the plain Java program that it replaces."""
