@@ -188,7 +188,12 @@ public final class BackupLoader {
       if (request.withEvents()) {
         loadEvents(request);
         loadFeatures(
-            new BackupLoad(data, load.wasEmpty(), incarnations, journalKeys, this::readArchive));
+            new BackupLoad(
+                data,
+                load.wasEmpty(),
+                incarnations,
+                journalKeys,
+                (name, sink) -> readArchive(backup, name, sink)));
       } else {
         keepFeatures(load.incarnations(), store.view());
       }
@@ -228,7 +233,7 @@ public final class BackupLoader {
         .gaps()
         .forEach(gap -> warnings.accept("starling: warning: the backup is incomplete: " + gap));
     try (EventRestore events = new EventRestore(data, request.realms(), journalKeys)) {
-      readArchive(EventRestore.ARCHIVE, events::write);
+      readArchive(request.backup, EventRestore.ARCHIVE, events::write);
       output.accept(
           events.events() + " durable events and the retained events were loaded into " + data);
     }
@@ -252,7 +257,10 @@ public final class BackupLoader {
     }
   }
 
-  private void readArchive(String name, EventArchive.Sink sink) throws IOException {
-    Backup.readEvents(file, codec, CombinedArchive.select(name, sink));
+  /** Reading an archive takes a pass over the whole file, so an absent one is skipped. */
+  private void readArchive(Backup backup, String name, EventArchive.Sink sink) throws IOException {
+    if (backup.archives().contains(name)) {
+      Backup.readEvents(file, codec, CombinedArchive.select(name, sink));
+    }
   }
 }

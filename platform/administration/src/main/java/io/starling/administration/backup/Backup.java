@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param realms the included realms; empty for all
  * @param values in the order of the store
  * @param hasEvents whether {@link #readEvents} has anything to read
+ * @param archives the names of the {@linkplain CombinedArchive archives} that have chunks
  * @param gaps see {@link EventArchive.Outcome#gaps}
  */
 public record Backup(
@@ -59,6 +60,7 @@ public record Backup(
     List<String> realms,
     List<Value> values,
     boolean hasEvents,
+    Set<String> archives,
     List<String> gaps) {
 
   /** The archive whose chunks are the gaps, as text. */
@@ -90,6 +92,7 @@ public record Backup(
   public Backup {
     realms = List.copyOf(realms);
     values = List.copyOf(values);
+    archives = Set.copyOf(archives);
     gaps = List.copyOf(gaps);
   }
 
@@ -206,7 +209,13 @@ public record Backup(
           List<String> gaps = new ArrayList<>();
           EventArchive.Sink toGaps =
               CombinedArchive.select(GAPS, gap -> gaps.add(new String(gap, UTF_8)));
-          Map<String, Object> head = read(in, codec, values::add, toGaps);
+          Set<String> archives = new TreeSet<>();
+          EventArchive.Sink chunks =
+              chunk -> {
+                archives.add(CombinedArchive.nameOf(chunk));
+                toGaps.write(chunk);
+              };
+          Map<String, Object> head = read(in, codec, values::add, chunks);
           List<String> realms =
               ((List<?>) head.getOrDefault("realms", List.of()))
                   .stream().map(String::valueOf).toList();
@@ -215,6 +224,7 @@ public record Backup(
               realms,
               values,
               Long.valueOf(VERSION_WITH_EVENTS).equals(head.get("version")),
+              archives,
               gaps);
         });
   }

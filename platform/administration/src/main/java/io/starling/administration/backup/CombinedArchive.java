@@ -28,11 +28,10 @@ public final class CombinedArchive implements EventArchive {
 
   /** Returns a sink for the combined stream that passes on the chunks of one archive. */
   public static Sink select(String name, Sink sink) {
-    byte[] prefix = prefixOf(name);
+    int start = prefixOf(name).length;
     return chunk -> {
-      if (chunk.length >= prefix.length
-          && Arrays.equals(chunk, 0, prefix.length, prefix, 0, prefix.length)) {
-        sink.write(Arrays.copyOfRange(chunk, prefix.length, chunk.length));
+      if (nameOf(chunk).equals(name)) {
+        sink.write(Arrays.copyOfRange(chunk, start, chunk.length));
       }
     };
   }
@@ -43,6 +42,16 @@ public final class CombinedArchive implements EventArchive {
     return chunk ->
         sink.write(
             ByteBuffer.allocate(prefix.length + chunk.length).put(prefix).put(chunk).array());
+  }
+
+  /** Returns the name of the archive that a chunk of the combined stream belongs to. */
+  static String nameOf(byte[] chunk) {
+    for (int end = 0; end < chunk.length; end++) {
+      if (chunk[end] == ':') {
+        return new String(chunk, 0, end, UTF_8);
+      }
+    }
+    return "";
   }
 
   private static byte[] prefixOf(String name) {
@@ -60,7 +69,6 @@ public final class CombinedArchive implements EventArchive {
     List<String> warnings = new ArrayList<>();
     List<String> gaps = new ArrayList<>();
     for (Map.Entry<String, EventArchive> archive : byName.entrySet()) {
-
       Outcome outcome = archive.getValue().write(realms, named(archive.getKey(), sink));
       counts.addAll(outcome.counts());
       warnings.addAll(outcome.warnings());
