@@ -1,11 +1,15 @@
 """Checks that a backup and its restore need constant memory: dev/run large-backup [MEBIBYTES]
 
 A node with 96 MiB of heap backs up MEBIBYTES (1024) of events, a command with 32 MiB loads them, and a new node must deliver all of them.
+The command's CPU time, with its JIT compiler, is compared with that of copying the file while hashing it with SHA-256.
 """
 
+import hashlib
 import os
+import pathlib
 import signal
 import sys
+import time
 
 from durable import ORDERS, REALMS, publish, read_back
 from e2e.cluster.load.cluster import Host
@@ -14,6 +18,22 @@ from harness.wire import RESULT
 
 EVENTS_PER_MEBIBYTE = 16
 DEADLINE = 600
+
+
+def copy_seconds(file: pathlib.Path) -> float:
+    """Returns the CPU time of a synced copy with SHA-256."""
+    start, digest = time.process_time(), hashlib.sha256()
+    with file.open('rb') as original, file.with_name('copy').open('wb') as copy:
+        while block := original.read(2**20):
+            digest.update(block)
+            copy.write(block)
+        os.fsync(copy.fileno())
+    return time.process_time() - start
+
+
+def ended_commands_seconds() -> float:
+    times = os.times()
+    return times.children_user + times.children_system
 
 
 def main(mebibytes: int) -> None:
@@ -27,9 +47,13 @@ def main(mebibytes: int) -> None:
         root.call('starling.backup.create', [{'filename': 'all', 'events': True}])
         reply = root.receive(DEADLINE)
         assert reply[0] == RESULT, reply
+        backup = source.node.data / 'backups/all'
+        before = ended_commands_seconds()
         run_command(
-            'backup', 'load', source.node.data / 'backups/all', '--data-dir', target.node.data,
-            deadline=DEADLINE, env={**os.environ, 'STARLING_JAVA_OPTS': '-Xmx32m'}, check=True)
+            'backup', 'load', backup, '--data-dir', target.node.data,
+            deadline=DEADLINE, env={**os.environ, 'STARLING_JAVA_OPTS': '-Xmx32m -XX:+UseSerialGC'}, check=True)
+        load, copy = ended_commands_seconds() - before, min(copy_seconds(backup) for _ in range(3))
+        print(f'CPU time of backup load: {load:.2f} s; of a copy with SHA-256: {copy:.2f} s; ratio: {load / copy:.1f}')
     with target.node:
         print(f'the restored node has delivered all {read_back(target, ORDERS, events):,} events')
 
