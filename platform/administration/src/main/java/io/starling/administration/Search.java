@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Filters a list by the keyword {@code search}: an object matches if one of its values contains the
- * string, ignoring case.
+ * string, ignoring case and surrounding spaces.
  */
 final class Search {
 
@@ -41,7 +41,7 @@ final class Search {
 
   private static String wanted(AdminCall call) {
     String text = call.textKeyword("search");
-    return text == null ? "" : text.toLowerCase(Locale.ROOT);
+    return text == null ? "" : text.strip().toLowerCase(Locale.ROOT);
   }
 
   private static boolean has(@Nullable Object value, String wanted) {
