@@ -6,6 +6,7 @@ import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.Principal;
 import io.starling.security.model.User;
 import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
@@ -93,6 +94,7 @@ final class MetaApiProcedures {
                     + " string[]}")
             .keywords(Argument.flag("denied"))
             .at("GET /session"),
+        ofSession("session.denied", MetaApiProcedures::denied).returns("string[]").withoutGrant(),
         ofRealm("session.list", this::sessions)
             .returns(LISTED_SESSION_SHAPE + "[]")
             .inPages(number("after"))
@@ -282,6 +284,13 @@ final class MetaApiProcedures {
       self.put("x_denied", call.deniedProcedures());
     }
     return self;
+  }
+
+  private static Object denied(AdminCall call) {
+    if (call.call().principal().rights().equals(Principal.Rights.ANONYMOUS)) {
+      throw new AdminException(AdminException.NOT_AUTHORIZED, "not allowed for anonymous clients");
+    }
+    return call.deniedProcedures();
   }
 
   private Object sessions(AdminCall call) {

@@ -17,7 +17,7 @@ final class ProcedureLoads {
             "procedures that read sessions",
             """
             wamp.session.count wamp.session.list wamp.session.get starling.session.self
-            starling.session.ping starling.session.reauthorize
+            starling.session.denied starling.session.ping starling.session.reauthorize
             """,
             ProcedureLoads::readSessions),
         Scene.load(
@@ -85,6 +85,7 @@ final class ProcedureLoads {
     scene.call("wamp.session.list", scene.large.names());
     scene.call("wamp.session.get", scene.user().id());
     scene.call("starling.session.self");
+    scene.call("starling.session.denied");
     scene.call("starling.session.ping");
     scene.call(
         scene.user(), "starling.session.reauthorize", List.of(), Map.of("uri", longUri(number)));
