@@ -28,12 +28,29 @@ final class GroupProcedures extends MemberProcedures<Group> {
   }
 
   @Override
+  @Nullable Group findInherited(Realm realm, String name) {
+    Realm prototype = realm.prototype();
+    return prototype == null ? null : find(prototype, name);
+  }
+
+  @Override
+  Argument[] readKeywords() {
+    return new Argument[] {Argument.flag(InheritedRules.KEYWORD)};
+  }
+
+  @Override
+  Object get(AdminCall call) {
+    Group group = InheritedRules.groups(call).get(call.text(0));
+    return InheritedRules.group(call, group == null ? named(call) : group);
+  }
+
+  @Override
   List<Map<String, @Nullable Object>> list(AdminCall call) {
     return Pages.of(
         call,
-        call.realm().rules().groups().values().stream().filter(listed(call)),
+        InheritedRules.groups(call).values().stream().filter(listed(call)),
         Group::name,
-        Views::group);
+        group -> InheritedRules.group(call, group));
   }
 
   @Override

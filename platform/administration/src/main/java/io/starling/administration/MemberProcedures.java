@@ -74,6 +74,21 @@ abstract class MemberProcedures<T> {
   /** Throws if the caller may not make a change. Null stands for one that does not exist. */
   void authorize(AdminCall call, @Nullable T before, @Nullable T after) {}
 
+  /** Returns the further keywords of {@code get} and {@code list}. */
+  Argument[] readKeywords() {
+    return new Argument[0];
+  }
+
+  /** Shows the member in the first argument. */
+  Object get(AdminCall call) {
+    return view(named(call));
+  }
+
+  /** Finds a member that the realm inherits, and therefore cannot change. */
+  @Nullable T findInherited(Realm realm, String name) {
+    return null;
+  }
+
   /** Returns the list's filter: with the keyword {@code group}, only its direct members. */
   final Predicate<T> listed(AdminCall call) {
     String group = call.textKeyword("group");
@@ -92,14 +107,16 @@ abstract class MemberProcedures<T> {
             .tells(kind + ".added")
             .at("POST " + members, key)
             .alsoInBondy("security.add_" + kind),
-        of("get", call -> view(named(call)), text("name"))
+        of("get", this::get, text("name"))
             .returns(shape)
+            .keywords(readKeywords())
             .at("GET " + member)
             .alsoInBondy("security.find_" + kind),
         of("list", this::list)
             .returns(type + "[]")
             .inPages()
             .keywords(text("group"))
+            .keywords(readKeywords())
             .at("GET " + members)
             .alsoInBondy("security.list_" + kind + "s"),
         of("update", call -> update(call, call.dict(1)), text("name"), object("changes"))
@@ -151,7 +168,10 @@ abstract class MemberProcedures<T> {
     T member = find(in, call.text(0));
     if (member == null) {
       throw new AdminException(
-          "no_such_" + kind, "there is no " + kind + " " + call.text(0) + " in " + call.realm());
+          "no_such_" + kind,
+          findInherited(in, call.text(0)) == null
+              ? "there is no " + kind + " " + call.text(0) + " in " + call.realm()
+              : InheritedRules.unchangeable(in, "the " + kind + " " + call.text(0)));
     }
     return member;
   }
@@ -249,6 +269,8 @@ abstract class MemberProcedures<T> {
   }
 
   private Object grants(AdminCall call) {
-    return RightsProcedures.grantsOf(call.realm(), roleOf(named(call)));
+    T inherited = findInherited(call.realm(), call.text(0));
+    return RightsProcedures.grantsOf(
+        call.realm(), roleOf(inherited == null ? named(call) : inherited));
   }
 }

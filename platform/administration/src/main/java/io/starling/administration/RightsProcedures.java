@@ -1,6 +1,7 @@
 package io.starling.administration;
 
 import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
@@ -29,8 +30,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.grant.*} and {@code starling.rbac.*}. */
@@ -71,7 +74,8 @@ final class RightsProcedures {
     return List.of(
         ofRealm("grant.create", this::create, object("grant"))
             .accepts("GrantDocument")
-            .returnsNothing()
+            .returns("Grant[] | null")
+            .keywords(flag("dry_run"))
             .tells("grant.created")
             .at("POST /realms/{realm}/grants"),
         ofRealm("grant.revoke", this::revoke, object("grant"))
@@ -82,6 +86,7 @@ final class RightsProcedures {
         ofRealm("grant.list", RightsProcedures::list)
             .returns(Views.GRANT_SHAPE + "[]")
             .inPages()
+            .keywords(flag(InheritedRules.KEYWORD))
             .at("GET /realms/{realm}/grants"),
         ofRealm(
                 "rbac.authorize",
@@ -102,8 +107,15 @@ final class RightsProcedures {
     return page(call, Views::grant);
   }
 
+  /** A dry run returns the grants as the node reads them. */
   private @Nullable Object create(AdminCall call) {
+    if (call.flagKeyword("dry_run")) {
+      call.markAsPreview();
+    }
     List<Grant> grants = context.documents(call, call.realm()).grants(call.dict(0));
+    if (call.isPreview()) {
+      return grants.stream().map(Views::grant).toList();
+    }
     call.about(urisOf(grants));
     context.changes().run(draft -> draft.addGrants(call.realm().uri(), grants));
     return null;
@@ -113,6 +125,9 @@ final class RightsProcedures {
   private @Nullable Object revoke(AdminCall call) {
     List<Grant> revoked = context.documents(call, call.realm()).revoked(call.dict(0));
     call.about(urisOf(revoked));
+    Realm prototype = call.realm().prototype();
+    boolean isInherited =
+        prototype != null && revoked.stream().anyMatch(less -> !touched(prototype, less).isEmpty());
     context
         .changes()
         .run(
@@ -124,10 +139,15 @@ final class RightsProcedures {
               if (!isTaken) {
                 throw new AdminException(
                     "no_such_grant",
-                    "no grant has this role, permission, URI and match policy;"
-                        + " starling.grant.list shows the existing grants");
+                    isInherited
+                        ? InheritedRules.unchangeable(call.realm(), "the grant")
+                        : "no grant has this role, permission, URI and match policy;"
+                            + " starling.grant.list shows the existing grants");
               }
             });
+    if (isInherited) {
+      call.warn(InheritedRules.unchangeable(call.realm(), "a grant like it"));
+    }
     return null;
   }
 
@@ -139,17 +159,21 @@ final class RightsProcedures {
         .collect(Collectors.joining(", "));
   }
 
+  /** Returns the realm's own grants that have one of the permissions to revoke. */
+  private static List<Grant> touched(Realm realm, Grant less) {
+    return realm.rules().grants().stream()
+        .filter(
+            grant ->
+                grant.role().equals(less.role())
+                    && grant.resource().equals(less.resource())
+                    && grant.effect() == less.effect()
+                    && grant.permissions().stream().anyMatch(less.permissions()::contains))
+        .toList();
+  }
+
   /** Returns whether any permission was removed. */
   private static boolean take(SecurityDirectory draft, Realm realm, Grant less) {
-    List<Grant> touched =
-        realm.rules().grants().stream()
-            .filter(
-                grant ->
-                    grant.role().equals(less.role())
-                        && grant.resource().equals(less.resource())
-                        && grant.effect() == less.effect()
-                        && grant.permissions().stream().anyMatch(less.permissions()::contains))
-            .toList();
+    List<Grant> touched = touched(realm, less);
     List<Grant> kept =
         touched.stream().flatMap(grant -> grant.without(less.permissions()).stream()).toList();
     draft.removeGrants(realm.uri(), touched);
@@ -161,10 +185,14 @@ final class RightsProcedures {
 
   /** Returns the grants of a user or group, including those inherited from groups. */
   static List<Map<String, Object>> grantsOf(Realm realm, Role role) {
-    Set<Role> roles = Subjects.roles(realm, role);
+    return effectiveGrants(realm, Subjects.roles(realm, role)::contains);
+  }
+
+  /** Returns the own and inherited grants of some roles. */
+  static List<Map<String, Object>> effectiveGrants(Realm realm, Predicate<Role> roles) {
     return realm.effectiveRules().grants().stream()
-        .filter(grant -> roles.contains(grant.role()))
-        .map(Views::grant)
+        .filter(grant -> roles.test(grant.role()))
+        .map(InheritedRules.effectiveGrant(realm))
         .toList();
   }
 
@@ -179,7 +207,7 @@ final class RightsProcedures {
   private Object explanation(AdminCall call) {
     Question question = question(call);
     Judgement judgement = judge(call.realm(), subject(call), question);
-    Map<String, @Nullable Object> answer = view(judgement.why());
+    Map<String, @Nullable Object> answer = view(call.realm(), judgement.why());
     answer.put("decision", lower(judgement.decision()));
     return answer;
   }
@@ -267,14 +295,15 @@ final class RightsProcedures {
     return match;
   }
 
-  private static Map<String, @Nullable Object> view(Explanation why) {
+  private static Map<String, @Nullable Object> view(Realm realm, Explanation why) {
+    Function<Grant, Map<String, Object>> shown = InheritedRules.effectiveGrant(realm);
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("allowed", why.isAllowed());
     answer.put("outcome", lower(why.outcome()));
     answer.put(
         "rule",
         why.rule()
-            .map(rule -> Map.of("grant", Views.grant(rule.grant()), "via", texts(rule.via())))
+            .map(rule -> Map.of("grant", shown.apply(rule.grant()), "via", texts(rule.via())))
             .orElse(null));
     answer.put("roles", why.roles().stream().map(RightsProcedures::texts).toList());
     answer.put(
@@ -282,7 +311,7 @@ final class RightsProcedures {
         why.nearMisses().stream()
             .map(
                 miss ->
-                    Map.of("grant", Views.grant(miss.grant()), "differs", lower(miss.difference())))
+                    Map.of("grant", shown.apply(miss.grant()), "differs", lower(miss.difference())))
             .toList());
     return answer;
   }
@@ -296,14 +325,16 @@ final class RightsProcedures {
   }
 
   /** Returns the requested page of grants. */
-  static <V extends Map<String, ?>> List<V> page(AdminCall call, Function<Grant, V> view) {
+  static List<Map<String, ?>> page(AdminCall call, Function<Grant, Map<String, ?>> view) {
     return Pages.ofNameless(
         call,
-        call.realm().rules().grants().stream(),
-        view,
+        Stream.concat(
+            call.realm().rules().grants().stream().map(view), InheritedRules.grants(call)),
+        shown -> shown,
         "roles",
         "resources",
         "permissions",
-        "effect");
+        "effect",
+        InheritedRules.FROM);
   }
 }

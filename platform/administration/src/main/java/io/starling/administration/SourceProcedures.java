@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.source.*}. */
@@ -56,6 +57,7 @@ final class SourceProcedures {
         ofRealm("source.list", SourceProcedures::list)
             .returns("Source[]")
             .inPages()
+            .keywords(flag(InheritedRules.KEYWORD))
             .at("GET /realms/{realm}/sources")
             .alsoInBondy("security.list_sources"),
         ofRealm("source.match", this::match, text("name"), text("ip").optional())
@@ -126,10 +128,17 @@ final class SourceProcedures {
           List<Source> named =
               present.stream().filter(isNamed).limit(isExact ? 1 : present.size()).toList();
           if (named.isEmpty()) {
-            throw new AdminException("no_such_source", "there is no such source");
+            throw new AdminException(
+                "no_such_source",
+                call.realm().inheritedSources().stream().anyMatch(isNamed)
+                    ? InheritedRules.unchangeable(call.realm(), "the source")
+                    : "there is no such source");
           }
           return present.stream().filter(source -> !named.contains(source)).toList();
         });
+    if (call.realm().inheritedSources().stream().anyMatch(isNamed)) {
+      call.warn(InheritedRules.unchangeable(call.realm(), "a source like it"));
+    }
     return null;
   }
 
@@ -166,7 +175,7 @@ final class SourceProcedures {
     return call.realm().effectiveSources(who(call)).stream()
         .filter(source -> address == null || source.covers(address))
         .sorted(Comparator.comparingInt(Source::exactness).reversed())
-        .map(Views::source)
+        .map(source -> InheritedRules.effectiveSource(call, source))
         .toList();
   }
 
@@ -179,8 +188,16 @@ final class SourceProcedures {
   }
 
   /** Returns the requested page of sources. */
-  static <V extends Map<String, ?>> List<V> page(AdminCall call, Function<Source, V> view) {
+  static List<Map<String, ?>> page(AdminCall call, Function<Source, Map<String, ?>> view) {
     return Pages.ofNameless(
-        call, call.realm().sources().stream(), view, "usernames", "cidr", "authmethod");
+        call,
+        Stream.concat(call.realm().sources().stream().map(view), InheritedRules.sources(call)),
+        shown -> shown,
+        "usernames",
+        "cidr",
+        "authmethod",
+        "listener",
+        "path",
+        InheritedRules.FROM);
   }
 }

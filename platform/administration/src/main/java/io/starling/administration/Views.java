@@ -32,7 +32,8 @@ final class Views {
       """
       Group {
         type: string, version: string, name: string, groups: string[], meta: {*: any},
-        limits?: {*: integer | string}
+        limits?: {*: integer | string}, inherited_limits?: {*: integer | string},
+        inherited_from?: string
       }
       """;
 
@@ -67,7 +68,7 @@ final class Views {
       """
       Grant {
         roles: string[], permissions: string[], effect: string,
-        resources: {uri: string, match: string}[]
+        resources: {uri: string, match: string}[], inherited_from?: string
       }
       """;
 
@@ -75,7 +76,7 @@ final class Views {
       """
       Source {
         ...SourceDocument, type: string, version: string, usernames: string[], authmethod: string,
-        cidr: string, meta: {*: any}
+        cidr: string, meta: {*: any}, inherited_from?: string
       }
       """;
 

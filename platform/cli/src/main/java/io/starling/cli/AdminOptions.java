@@ -1,5 +1,6 @@
 package io.starling.cli;
 
+import io.starling.administration.InheritedRules;
 import io.starling.administration.Pages;
 import io.starling.client.AbortException;
 import io.starling.client.CallRequest;
@@ -312,12 +313,27 @@ public final class AdminOptions {
     }
 
     private CompletableFuture<CallResult> send(CallRequest request) {
-      CompletableFuture<CallResult> reply = client.call(request);
+      CompletableFuture<CallResult> reply =
+          client
+              .call(request)
+              .exceptionallyCompose(failure -> retryWithoutInherited(request, failure));
       Duration timeout = timeout();
       return timeout == null
           ? reply
           : new AnswerWatch(timeout, () -> client.call(CallRequest.to("starling.alarm.list")))
               .watch(reply);
+    }
+
+    /** A node of an earlier version lists only a realm's own rules. */
+    private CompletableFuture<CallResult> retryWithoutInherited(
+        CallRequest request, Throwable failure) {
+      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      Map<String, @Nullable Object> kwargs = new LinkedHashMap<>(request.kwargs());
+      return kwargs.remove(InheritedRules.KEYWORD) != null
+              && cause instanceof WampException error
+              && error.args().toString().contains("unknown keyword " + InheritedRules.KEYWORD)
+          ? client.call(request.withKwargs(kwargs))
+          : CompletableFuture.failedFuture(failure);
     }
 
     private CallRequest request(String procedure, List<?> args, Map<String, ?> kwargs) {
@@ -392,10 +408,11 @@ public final class AdminOptions {
     public Listing list(
         String procedure, List<?> args, Map<String, ?> kwargs, @Nullable String name) {
       return new Listing(
-          (limit, after) ->
-              call(procedure, args, given("limit", limit, "after", after)) instanceof List<?> part
-                  ? part
-                  : List.of(),
+          (limit, after) -> {
+            Map<String, @Nullable Object> page = new LinkedHashMap<>(kwargs);
+            page.putAll(given("limit", limit, "after", after));
+            return call(procedure, args, page) instanceof List<?> part ? part : List.of();
+          },
           name,
           kwargs.get("limit") instanceof Number limit ? limit.longValue() : Long.MAX_VALUE,
           kwargs.get("after"));
@@ -456,7 +473,7 @@ public final class AdminOptions {
   /**
    * Calls a list procedure page by page, and prints the pages as they arrive.
    *
-   * @param kwargs the {@code limit} and {@code after} of the list
+   * @param kwargs the list's keywords, including {@code limit} and {@code after}
    * @param name the key of an object's name; null if objects have no name
    */
   public int list(
@@ -473,6 +490,15 @@ public final class AdminOptions {
       PageOptions.suggest(terminal, listing.rest());
     }
     return ExitCode.DONE;
+  }
+
+  /** Adds the keyword for inherited rules, unless a script reads the output. */
+  public Map<String, Object> withInherited(Map<String, Object> kwargs) {
+    Map<String, Object> all = new LinkedHashMap<>(kwargs);
+    if (!json) {
+      all.put(InheritedRules.KEYWORD, true);
+    }
+    return all;
   }
 
   /** Returns a streaming printer for rows. */

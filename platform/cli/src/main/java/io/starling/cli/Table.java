@@ -1,5 +1,6 @@
 package io.starling.cli;
 
+import io.starling.administration.InheritedRules;
 import io.starling.documents.json.Json;
 import io.starling.settings.VisibleText;
 import java.time.Instant;
@@ -62,7 +63,10 @@ public final class Table {
     return new Table(width, columns).add(rows);
   }
 
-  /** Returns the lines for further rows, with a heading above the first; columns only get wider. */
+  /**
+   * Returns the lines for further rows, with a heading above the first; columns only get wider. The
+   * first inherited rule adds a column, and with it a new heading.
+   */
   List<String> add(List<?> rows) {
     if (keys.isEmpty()) {
       LinkedHashSet<String> all = new LinkedHashSet<>();
@@ -71,6 +75,11 @@ public final class Table {
     }
     if (keys.isEmpty()) {
       return List.of();
+    }
+    if (!keys.contains(InheritedRules.FROM)
+        && rows.stream().anyMatch(row -> ((Map<?, ?>) row).containsKey(InheritedRules.FROM))) {
+      keys.add(InheritedRules.FROM);
+      widths = new int[0];
     }
     List<List<String>> cells = new ArrayList<>();
     if (widths.length == 0) {

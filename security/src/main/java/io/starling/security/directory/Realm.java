@@ -364,6 +364,12 @@ public final class Realm {
     return found;
   }
 
+  /** Returns the prototype's sources that apply to this realm. */
+  public List<Source> inheritedSources() {
+    Realm prototype = prototype();
+    return prototype == null ? List.of() : prototype.effectiveSources(Role.ANONYMOUS);
+  }
+
   /** Returns those {@link #effectiveSources} whose method the realm allows. */
   public Stream<Source> usableSources(Role who) {
     return effectiveSources(who).stream().filter(it -> effectiveMethods().contains(it.method()));

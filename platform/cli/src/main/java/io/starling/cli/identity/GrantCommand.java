@@ -70,7 +70,8 @@ public final class GrantCommand {
       @Mixin AdminOptions admin,
       @Mixin PageOptions page,
       @Parameters(paramLabel = REALM) String realm) {
-    return admin.list("grant.list", List.of(realm), page.kwargs(), null, COLUMNS);
+    return admin.list(
+        "grant.list", List.of(realm), admin.withInherited(page.kwargs()), null, COLUMNS);
   }
 
   @Command(

@@ -55,12 +55,18 @@ public final class GroupCommand {
       @Mixin PageOptions page,
       @Parameters(paramLabel = REALM) String realm) {
     return admin.list(
-        "group.list", List.of(realm), page.kwargs(), "name", "name", "groups", "meta");
+        "group.list",
+        List.of(realm),
+        admin.withInherited(page.kwargs()),
+        "name",
+        "name",
+        "groups",
+        "meta");
   }
 
   @Command(name = "get", description = "Shows a group.")
   int get(@Mixin AdminOptions admin, @Mixin Named group) {
-    return admin.run("group.get", group.args());
+    return admin.run("group.get", group.args(), admin.withInherited(Map.of()));
   }
 
   @Command(name = "add", description = "Creates a group.")

@@ -24,7 +24,8 @@ public final class SourceCommand {
       @Mixin AdminOptions admin,
       @Mixin PageOptions page,
       @Parameters(paramLabel = REALM) String realm) {
-    return admin.list("source.list", List.of(realm), page.kwargs(), null, COLUMNS);
+    return admin.list(
+        "source.list", List.of(realm), admin.withInherited(page.kwargs()), null, COLUMNS);
   }
 
   @Command(name = "add", description = "Allows users to log in with a method.")
