@@ -68,7 +68,7 @@ export interface Results {
   'data.status': DataStatus
   'doctor': string[]
   'document.kinds': DocumentKind[]
-  'grant.create': null
+  'grant.create': Grant[] | null
   'grant.list': Grant[]
   'grant.revoke': null
   'graphql.check': { warnings: string[] }
@@ -215,6 +215,7 @@ export interface Results {
   'retained.delete': { deleted: number }
   'retained.read': RetainedEvent[]
   'session.count': number
+  'session.denied': string[]
   'session.drain': Session
   'session.get': Session
   'session.inspect': Inspection
@@ -1104,6 +1105,7 @@ export type FailedRow = {
 
 export type Grant = {
   effect: string
+  inherited_from?: string
   permissions: string[]
   resources: { match: string; uri: string }[]
   roles: string[]
@@ -1157,6 +1159,8 @@ export type GraphqlView = {
 
 export type Group = {
   groups: string[]
+  inherited_from?: string
+  inherited_limits?: { [key: string]: number | string }
   limits?: { [key: string]: number | string }
   meta: { [key: string]: unknown }
   name: string
@@ -2485,6 +2489,7 @@ export type Source = {
   authid?: string | null
   authmethod: string
   cidr: string
+  inherited_from?: string
   listener?: string | null
   meta: { [key: string]: unknown }
   path?: string | null
