@@ -155,8 +155,9 @@ const DIFFERENCES: Record<string, string> = {
   denied: 'A denial wins over it.',
 }
 
-const rule = ({ effect, permissions, resources, roles }: Grant) =>
-  `${effect} ${plain(permissions)} on ${resources.map(resource).join(', ')} for ${plain(roles)}`
+const rule = ({ effect, permissions, resources, roles, inherited_from }: Grant) =>
+  `${effect} ${plain(permissions)} on ${resources.map(resource).join(', ')} for ${plain(roles)}` +
+  (inherited_from ? `, inherited from ${inherited_from}` : '')
 
 /** Asks whether a user has a permission, and which grant decides. */
 export function Permission({ realm, user }: { realm: string; user: string }) {

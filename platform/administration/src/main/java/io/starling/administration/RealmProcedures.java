@@ -119,7 +119,7 @@ final class RealmProcedures {
             .alsoInBondy("security.is_enabled"),
         ofMaster(
                 "realm.grants",
-                call -> named(call).effectiveRules().grants().stream().map(Views::grant).toList(),
+                call -> RightsProcedures.effectiveGrants(named(call), _ -> true),
                 text("uri"))
             .returns("Grant[]")
             .inPagesBy("resources"),

@@ -256,7 +256,7 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
     return Check.fails("right", text, remedy).causedBy(Fate.NOT_AUTHORIZED);
   }
 
-  private static String decidingRule(Explanation why) {
+  private String decidingRule(Explanation why) {
     return why.rule()
         .map(rule -> rule.grant())
         .map(
@@ -268,7 +268,12 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
                         : grant.resource().uri())
                     + " ("
                     + grant.resource().match().wireName()
-                    + ")")
+                    + ")"
+                    + (InheritedRules.effectiveGrant(realm)
+                            .apply(grant)
+                            .containsKey(InheritedRules.FROM)
+                        ? ", inherited from " + realm.prototype()
+                        : ""))
         .orElse("");
   }
 }
