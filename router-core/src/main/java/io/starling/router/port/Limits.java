@@ -23,7 +23,7 @@ import java.time.Duration;
  *     outboundSoft}
  */
 public record Limits(
-    @Key(fallback = "1024", min = "64", max = "65535", doc = "Maximum URI length, in UTF-8 bytes.")
+    @Key(fallback = "1024", min = "64", max = "65535", doc = "Maximum URI length, in characters.")
         int uriLength,
     @Key(
             bytes = true,
