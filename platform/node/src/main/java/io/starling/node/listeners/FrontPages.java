@@ -51,8 +51,8 @@ public final class FrontPages {
             + (ConsoleFiles.areThere() ? CONSOLE : "")
             + manual
             + "<p>These paths need no login: <a href=\"/serving\">/serving</a>,"
-            + " <a href=\"/ready\">/ready</a>, <a"
-            + " href=\"/live\">/live</a> and <a href=\"/metrics\">/metrics</a>. With a"
+            + " <a href=\"/ready\">/ready</a> and <a href=\"/live\">/live</a>."
+            + " By default, <a href=\"/metrics\">/metrics</a> needs none either. With a"
             + " login, you can also use <code>/realms</code> and the other paths in"
             + " <code>docs/administration.md</code>.</p>\n"
             + MORE;
