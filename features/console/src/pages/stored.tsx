@@ -27,9 +27,13 @@ export function StoredEvents({ realm, history }: { realm: string; history: Histo
       const content = await call('history.read', [realm, exact || history.uri], {
         match: exact ? 'exact' : history.match,
         limit: ROWS,
-        ...(since ? { after: position ?? since } : { last: ROWS, one_page: true }),
+        ...(since ? { after: position ?? since } : { last: ROWS, one_page: true, before: position }),
       })
-      return { content, next: since && content.more && content.position }
+      return {
+        content,
+        next: since ? content.more && content.position : content.earlier,
+        isEmpty: !content.events.length,
+      }
     },
     [realm, history.uri, exact, since],
     { version: history.stored_events === 0 },
@@ -45,7 +49,10 @@ export function StoredEvents({ realm, history }: { realm: string; history: Histo
         <button type="button" onClick={() => (since === 'earliest' ? page.turnTo(0) : setSince('earliest'))}>
           Oldest
         </button>
-        <button type="button" onClick={() => (since ? setSince('') : refresh())}>
+        <button
+          type="button"
+          onClick={() => (since ? setSince('') : page.value?.index ? page.turnTo(0) : refresh())}
+        >
           Latest
         </button>
       </div>
@@ -55,7 +62,11 @@ export function StoredEvents({ realm, history }: { realm: string; history: Histo
           return (
             <>
               <Remarks
-                of={missed && index ? [`${counted(missed, 'event')} expired before this page was read`] : []}
+                of={
+                  since && missed && index
+                    ? [`${counted(missed, 'event')} expired before this page was read`]
+                    : []
+                }
               />
               <EventTable events={since ? found : found.toReversed()} empty="No events match." />
               <div class="tools" role="status">

@@ -85,6 +85,7 @@ export function List<T extends object>({
       return {
         content: { rows: found.slice(0, ROWS), all },
         next: last && (name && !sort ? name(last) : last),
+        isEmpty: !found.length,
       }
     },
     [of, wanted, sort],

@@ -25,6 +25,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The procedure {@code starling.history.read}. Each call returns one page of a durable topic, and
@@ -44,10 +47,44 @@ public final class ReadProcedure {
   private static final String PAGE_SHAPE =
       """
       EventPage {
-        position: string, more: boolean, missed: integer,
+        position: string, more: boolean, missed: integer, earlier?: string | null,
         events: StoredEvent {time: instant, publication: integer, topic: string, ...Payload}[]
       }
       """;
+
+  /**
+   * The end of a search for the last events. Many events can share a millisecond.
+   *
+   * @param publication the first event that is excluded, or 0 to include the whole millisecond
+   */
+  private record End(long millis, long publication) {
+
+    private static final Pattern FORM = Pattern.compile("(\\d{1,18})-(\\d{1,18})");
+
+    static End before(PlacedEvent event) {
+      return new End(event.unixMillis(), event.event().id());
+    }
+
+    static End parse(String text) {
+      Matcher parts = FORM.matcher(text);
+      if (!parts.matches()) {
+        throw AdminException.invalid("before: expected the previous page's 'earlier'");
+      }
+      return new End(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)));
+    }
+
+    String text() {
+      return millis + "-" + publication;
+    }
+
+    /** Returns the next event of a scan, or null if the scan has reached this end. */
+    @Nullable PlacedEvent next(Scan scan) {
+      PlacedEvent next = scan.peek(Duration.ZERO);
+      return next == null || next.unixMillis() > millis || next.event().id() == publication
+          ? null
+          : next;
+    }
+  }
 
   private final Supplier<Router> router;
   private final ValueMemory values;
@@ -73,7 +110,8 @@ public final class ReadProcedure {
             number("last"),
             number("limit"),
             flag("wait"),
-            flag("one_page"))
+            flag("one_page"),
+            text("before"))
         .showsPayloads()
         .audited("history.read")
         .at("GET /realms/{realm}/events/{topic}");
@@ -107,13 +145,22 @@ public final class ReadProcedure {
       }
       last = Math.min(last, limit);
     }
-    try (Scan scan = new Scan(router.get(), topic, start(call, topic, last, now));
+    String before = call.textKeyword("before");
+    if (before != null && (!isOnePage || call.flagKeyword("wait"))) {
+      throw AdminException.invalid("'before' needs 'one_page', and excludes 'wait'");
+    }
+    End end = before == null ? new End(now, 0) : End.parse(before);
+    Start start = start(call, topic, last, end);
+    try (Scan scan = new Scan(router.get(), topic, start);
         ValueMemory.Share memory = values.openAdministration(call.call().realm())) {
       EventView view = new EventView(memory, call.call().answerSizeMax() / 2);
       Deque<PlacedEvent> events = new ArrayDeque<>();
       long bytes = 0;
       long cut = 0;
-      PlacedEvent next = scan.peek(call.flagKeyword("wait") ? WAIT : Duration.ZERO);
+      PlacedEvent next =
+          before == null
+              ? scan.peek(call.flagKeyword("wait") ? WAIT : Duration.ZERO)
+              : end.next(scan);
       while (next != null && events.size() < limit) {
         bytes += view.cost(next);
         while (isOnePage && bytes > bytesMax && !events.isEmpty() && cut + events.size() < last) {
@@ -125,18 +172,22 @@ public final class ReadProcedure {
         }
         events.add(next);
         scan.advance();
-        next = scan.peek(Duration.ZERO);
+        next = before == null ? scan.peek(Duration.ZERO) : end.next(scan);
       }
       if (cut > 0) {
         call.warn(
             ("a page is limited to " + (bytesMax >> 10) + " KiB, so it has only the newest ")
                 + (events.size() + " of " + (cut + events.size()) + " events"));
       }
-      Map<String, Object> page = new LinkedHashMap<>();
+      Map<String, @Nullable Object> page = new LinkedHashMap<>();
       page.put("events", events.stream().map(view::of).toList());
       page.put("position", scan.place().text());
       page.put("more", next != null);
       page.put("missed", scan.missed());
+      if (isOnePage) {
+        boolean hasEarlier = !events.isEmpty() && (cut > 0 || start instanceof Start.After);
+        page.put("earlier", hasEarlier ? End.before(events.element()).text() : null);
+      }
       call.continuesAfter(next == null ? null : page.get("position"));
       return page;
     }
@@ -159,7 +210,7 @@ public final class ReadProcedure {
     return new Topic(call.realm().uri(), match, uri);
   }
 
-  private Start start(AdminCall call, Topic topic, long last, long now) {
+  private Start start(AdminCall call, Topic topic, long last, End end) {
     Object after = call.call().kwargs().get("after");
     if (last > 0 && after != null) {
       throw AdminException.invalid("specify either 'after' or 'last', not both");
@@ -170,7 +221,7 @@ public final class ReadProcedure {
     }
     Start start =
         last > 0
-            ? beforeLast(topic, last, now)
+            ? beforeLast(topic, last, end)
             : Start.of(Objects.requireNonNullElse(after, "earliest"));
     if (start == null) {
       throw AdminException.invalid("after: " + Start.FORMS);
@@ -178,26 +229,30 @@ public final class ReadProcedure {
     return start;
   }
 
-  /** Histories are read forwards only, so this searches ever longer periods before now. */
-  private Start beforeLast(Topic topic, long count, long now) {
+  /**
+   * Histories are read forwards only, so this searches ever longer periods before the end.
+   *
+   * @return a position only if there are earlier events
+   */
+  private Start beforeLast(Topic topic, long count, End end) {
     for (long period = 1_000; ; period *= WIDENING) {
-      Instant since = Instant.ofEpochMilli(Math.max(0, now - period));
+      Instant since = Instant.ofEpochMilli(Math.max(0, end.millis - period));
       Deque<Place> places = new ArrayDeque<>();
+      boolean hasEarlier = false;
       try (Scan scan = new Scan(router.get(), topic, new Start.Since(since))) {
-        PlacedEvent next = scan.peek(Duration.ZERO);
-        while (next != null && next.unixMillis() <= now) {
+        while (end.next(scan) != null) {
           places.add(scan.place());
           if (places.size() > count) {
             places.remove();
+            hasEarlier = true;
           }
           scan.advance();
-          next = scan.peek(Duration.ZERO);
         }
       }
-      if (places.size() == count) {
+      if (hasEarlier) {
         return new Start.After(places.getFirst());
       }
-      if (period > now) {
+      if (period > end.millis) {
         return new Start.Earliest();
       }
     }

@@ -1,6 +1,7 @@
 package io.starling.events.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
@@ -15,6 +16,7 @@ import io.starling.testing.FullTier;
 import io.starling.wamp.message.Receivers;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,6 +100,35 @@ class HistoryReadTest {
           .contains("more=false");
       assertThat(result.kwargs().toString()).contains("only the newest 2 of 5 events");
     }
+  }
+
+  @Test
+  void singlePagesLeadBackToTheFirstEventWhileNewOnesArrive() {
+    IntStream.range(0, 6).forEach(i -> node.publish("com.shop.back", "event " + i));
+
+    try (WampClient client = connectRoot()) {
+      Map<?, ?> newest = pageBefore(client, null);
+      node.publish("com.shop.back", "event 6");
+      Map<?, ?> oldest = pageBefore(client, newest.get("earlier"));
+
+      assertThat(argsOf(newest)).containsExactly("[event 3]", "[event 4]", "[event 5]");
+      assertThat(argsOf(oldest)).containsExactly("[event 0]", "[event 1]", "[event 2]");
+      assertThat(oldest.get("earlier")).isNull();
+      assertThatThrownBy(() -> pageBefore(client, "yesterday"))
+          .hasMessageContaining("before: expected the previous page's 'earlier'");
+    }
+  }
+
+  private static Map<?, ?> pageBefore(WampClient client, Object before) {
+    Map<String, Object> keywords = new HashMap<>(Map.of("last", 3, "one_page", true));
+    keywords.put("before", before);
+    CallRequest read = CallRequest.to("starling.history.read").withArgs("shop", "com.shop.back");
+    return (Map<?, ?>) client.call(read.withKwargs(keywords)).join().value();
+  }
+
+  private static List<String> argsOf(Map<?, ?> page) {
+    return ((List<?>) page.get("events"))
+        .stream().map(event -> ((Map<?, ?>) event).get("args").toString()).toList();
   }
 
   private static WampClient connectRoot() {
