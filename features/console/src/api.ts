@@ -39,6 +39,8 @@ export interface Login {
 export interface Answer<T> {
   value: T
   warnings: string[]
+  /** The `after` of a list's following page, if the call had the keyword `paged`. */
+  next?: unknown
 }
 
 type Arguments = unknown[]
@@ -53,7 +55,7 @@ interface Asked {
 /** A result, or an error with `code` and `message`. */
 interface Body {
   args: Arguments
-  kwargs: { durability?: string; warnings?: string[] }
+  kwargs: { durability?: string; warnings?: string[]; next?: unknown }
   code?: string
   message?: string
   remedy?: Remedy
@@ -85,6 +87,9 @@ export function actAs(who: Login | undefined, refused: (refusal: Refusal) => voi
 export function reportWarnings(receiver: typeof onWarnings): void {
   onWarnings = receiver
 }
+
+/** Returns the receiver of the page that is shown now. */
+export const warningsReceiver = () => onWarnings
 
 /** Calls a procedure of administration, such as `user.list`. The page shows the reply's warnings. */
 export function call<P extends keyof Results>(
@@ -229,7 +234,7 @@ async function answerOf<T>(response: Response): Promise<Answer<T>> {
     throw new Refusal(response.status, body?.code ?? 'unknown', text, body?.remedy)
   }
   const warnings = [...(body.kwargs.durability ? [ALONE] : []), ...(body.kwargs.warnings ?? [])]
-  return { value: body.args[0] as T, warnings }
+  return { value: body.args[0] as T, warnings, next: body.kwargs.next }
 }
 
 /** Leaves out what is not said. */

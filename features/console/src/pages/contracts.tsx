@@ -16,6 +16,7 @@ import { FRESH, useLoad } from '../load'
 import type { RealmContract } from '../model'
 import { Text } from '../parts/fields'
 import { Heading, Of, Section } from '../parts/page'
+import { PagedTable } from '../parts/pager'
 import { Json } from '../parts/payload'
 import { SchemaView, Type, typesUsedBy } from '../parts/schema'
 import { Table } from '../parts/table'
@@ -79,30 +80,26 @@ function Index({ realm, side, contract, filter }: Place & { filter: string }) {
         )
       : ''
   return (
-    <>
-      <Table
-        rows={found.slice(0, ROWS)}
-        keyOf={([uri]) => uri}
-        empty={filter ? 'Nothing matches the filter.' : `This realm has no described ${side}.`}
-        columns={[
-          {
-            title: 'URI',
-            cell: ([uri]) => <Uri of={uri} href={to('realms', realm, 'contracts', side, uri)} />,
-          },
-          {
-            title: 'Description',
-            isWide: true,
-            cell: ([, it]) => it.title ?? it.description?.split('\n', 1),
-          },
-          { title: MEMBERS[side], isNumber: true, cell: ([uri]) => members(uri) },
-        ]}
-      />
-      {found.length > ROWS && (
-        <p class="quiet">
-          These are the first {ROWS} of {count(found.length)}. Use the filter to find others.
-        </p>
-      )}
-    </>
+    <PagedTable
+      name={side}
+      size={ROWS}
+      filters={[filter]}
+      rows={found}
+      keyOf={([uri]) => uri}
+      empty={filter ? 'Nothing matches the filter.' : `This realm has no described ${side}.`}
+      columns={[
+        {
+          title: 'URI',
+          cell: ([uri]) => <Uri of={uri} href={to('realms', realm, 'contracts', side, uri)} />,
+        },
+        {
+          title: 'Description',
+          isWide: true,
+          cell: ([, it]) => it.title ?? it.description?.split('\n', 1),
+        },
+        { title: MEMBERS[side], isNumber: true, cell: ([uri]) => members(uri) },
+      ]}
+    />
   )
 }
 
@@ -229,22 +226,21 @@ function Receivers({ realm, side, uri }: { realm: string; side: Side; uri: strin
   return (
     <Of loaded={routes}>
       {(all) => (
-        <>
-          <Table
-            rows={all.slice(0, ROUTES_SHOWN)}
-            keyOf={({ id }) => id}
-            empty={`No client has a ${kind} for this URI now.`}
-            columns={[
-              {
-                title: 'URI',
-                cell: (route) => <Uri of={route.uri} href={to('realms', realm, `${kind}s`, route.id)} />,
-              },
-              { title: 'Match', isMinor: true, cell: ({ match }) => match },
-              { title: 'Sessions', cell: ({ id }) => <Members realm={realm} id={id} of={kind} /> },
-            ]}
-          />
-          {all.length > ROUTES_SHOWN && <p class="quiet">These are the first {ROUTES_SHOWN}.</p>}
-        </>
+        <PagedTable
+          name={kind}
+          size={ROUTES_SHOWN}
+          rows={all}
+          keyOf={({ id }) => id}
+          empty={`No client has a ${kind} for this URI now.`}
+          columns={[
+            {
+              title: 'URI',
+              cell: (route) => <Uri of={route.uri} href={to('realms', realm, `${kind}s`, route.id)} />,
+            },
+            { title: 'Match', isMinor: true, cell: ({ match }) => match },
+            { title: 'Sessions', cell: ({ id }) => <Members realm={realm} id={id} of={kind} /> },
+          ]}
+        />
       )}
     </Of>
   )

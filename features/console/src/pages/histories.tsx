@@ -4,7 +4,7 @@ import { present } from '../few'
 import { FRESH, useLoad } from '../load'
 import type { History } from '../model'
 import { Act, Change, changed, Opener, only } from '../parts/change'
-import { Choice, Text } from '../parts/fields'
+import { Choice, Text, useDraft } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
 import { Uri } from '../parts/uri'
@@ -158,18 +158,15 @@ function Acts({ realm, history }: { realm: string; history: History }) {
 
 /** Adds a history, or edits one. */
 function Edit({ realm, history, close }: { realm: string; history?: History; close: () => void }) {
-  const [before] = useState<Record<string, unknown>>({ ...history })
-  const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', durable: true, ...before })
-  const set = (key: string, value: unknown) => setAfter({ ...after, [key]: value })
+  // A limit of 0 stands for the default.
+  const [before] = useState<Record<string, unknown>>(
+    history ? { ...history, events: history.events || null, size: history.size || null } : {},
+  )
+  const [after, field, setAfter] = useDraft({ match: 'exact', durable: true, ...before })
   // The node refuses these for a history in memory, and the form hides them.
   const { copies: _copies, full: _full, zone_replication: _zones, ...common } = after
   const setDurable = (durable: boolean) => setAfter({ ...common, durable })
-  const bound = (key: string) => ({
-    value: String(after[key] || ''),
-    onInput: (text: string) => set(key, Number(text) || text || null),
-    placeholder: USUAL,
-    isOptional: true,
-  })
+  const bound = (key: string) => ({ ...field(key), placeholder: USUAL, isOptional: true })
   const [uri, match] = [String(after.uri ?? ''), String(after.match)]
   return (
     <Change
@@ -185,10 +182,8 @@ function Edit({ realm, history, close }: { realm: string; history?: History; clo
       }
       close={close}
     >
-      {!history && <Text label="Topic" value={uri} onInput={(text) => set('uri', text)} />}
-      {!history && (
-        <Choice label="Match" of={MATCHES} value={match} onChoose={(text) => set('match', text)} />
-      )}
+      {!history && <Text label="Topic" {...field('uri')} />}
+      {!history && <Choice label="Match" of={MATCHES} value={match} onChoose={field('match').onInput} />}
       {!history && (
         <Choice
           label="Storage"
@@ -205,7 +200,7 @@ function Edit({ realm, history, close }: { realm: string; history?: History; clo
           label="When full"
           of={WHEN_FULL}
           value={String(after.full ?? 'drop_oldest')}
-          onChoose={(text) => set('full', text)}
+          onChoose={field('full').onInput}
         />
       )}
       {after.durable === true && <Text label="Replicas" {...bound('copies')} />}

@@ -4,13 +4,13 @@ import type { Loss, Passage } from '../model'
 import { Advice } from '../parts/advice'
 import { Choice } from '../parts/fields'
 import { Heading, Of } from '../parts/page'
+import { PagedTable } from '../parts/pager'
 import { Party, sessionOf, useScope } from '../parts/scope'
-import { type Column, Table } from '../parts/table'
+import type { Column } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { useNoted } from '../route'
 import { count, labelOf, sentence, when } from '../text'
 
-/** So many are shown: the latest. */
 const ROWS = 200
 
 const FOLLOWING = ['starling.trace', 'starling.try.subscribe']
@@ -82,7 +82,11 @@ export function Losses() {
       </div>
       <Of loaded={losses}>
         {(value) => (
-          <Latest losses={value.filter((loss) => !cause || loss.cause === cause)} hasRealm={!scope.realm} />
+          <Latest
+            losses={value.filter((loss) => !cause || loss.cause === cause)}
+            hasRealm={!scope.realm}
+            filters={[scope.realm, cause]}
+          />
         )}
       </Of>
     </>
@@ -93,23 +97,23 @@ export function Losses() {
 export function LossesOf({ realm, session }: { realm: string; session: number }) {
   const losses = useLoad(() => lost([realm]), [realm], FRESH)
   const isOwn = ({ from, to }: Loss) => [from, to].map(sessionOf).includes(session)
-  return <Of loaded={losses}>{(value) => <Latest losses={value.filter(isOwn)} hasRealm={false} />}</Of>
+  return (
+    <Of loaded={losses}>
+      {(value) => <Latest losses={value.filter(isOwn)} hasRealm={false} filters={[]} />}
+    </Of>
+  )
 }
 
-function Latest({ losses, hasRealm }: { losses: Loss[]; hasRealm: boolean }) {
+function Latest({ losses, hasRealm, filters }: { losses: Loss[]; hasRealm: boolean; filters: string[] }) {
   return (
-    <>
-      <Table
-        columns={columns(hasRealm)}
-        rows={losses.slice(0, ROWS)}
-        keyOf={({ node, type, uri, from, to, cause }) => JSON.stringify([node, type, uri, from, to, cause])}
-        empty="Nothing was lost or refused recently."
-      />
-      {losses.length > ROWS && (
-        <p class="quiet">
-          These are the latest {ROWS} of {count(losses.length)}.
-        </p>
-      )}
-    </>
+    <PagedTable
+      name="losses"
+      size={ROWS}
+      filters={filters}
+      columns={columns(hasRealm)}
+      rows={losses}
+      keyOf={({ node, type, uri, from, to, cause }) => JSON.stringify([node, type, uri, from, to, cause])}
+      empty="Nothing was lost or refused recently."
+    />
   )
 }

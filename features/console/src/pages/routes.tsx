@@ -2,13 +2,15 @@
 
 import { call } from '../api'
 import type { Route } from '../contracts'
+import { idOf } from '../json'
 import { useLoad } from '../load'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
+import { Pager, usePages } from '../parts/pager'
 import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
 import { showing, to } from '../route'
-import { count, instant } from '../text'
+import { count, instant, plain } from '../text'
 
 interface Kind {
   /** As in the names of procedures. */
@@ -35,7 +37,7 @@ const SUBSCRIPTIONS: Kind = {
   empty: 'This realm has no subscriptions.',
 }
 
-/** So many members of a route are shown. */
+/** The number of a route's members on one page. */
 const MEMBERS = 50
 
 export const Registrations = ({ realm }: { realm: string }) => <Routes realm={realm} kind={REGISTRATIONS} />
@@ -97,7 +99,7 @@ function starred({ uri, match }: Route): string {
 }
 
 function RoutePage({ realm, id, kind }: { realm: string; id: string; kind: Kind }) {
-  const route = useLoad(() => call<Route>(`${kind.name}.get`, [realm, Number(id)]), [realm, id])
+  const route = useLoad(() => call<Route>(`${kind.name}.get`, [realm, idOf(id)]), [realm, id])
   const mayTry = useMay('try.call')
   return (
     <>
@@ -133,31 +135,36 @@ function RoutePage({ realm, id, kind }: { realm: string; id: string; kind: Kind 
         )}
       </Of>
       <Section title={kind.members === 'callees' ? 'Callees' : 'Subscribers'}>
-        <Members realm={realm} id={Number(id)} of={kind.name} />
+        <Members realm={realm} id={idOf(id)} of={kind.name} />
       </Section>
     </>
   )
 }
 
 /** The sessions of a registration or subscription. */
-export function Members({ realm, id, of }: { realm: string; id: number; of: Kind['name'] }) {
+export function Members({ realm, id, of }: { realm: string; id: unknown; of: Kind['name'] }) {
   const kind = of === 'registration' ? REGISTRATIONS : SUBSCRIPTIONS
-  const members = useLoad(async () => {
-    const ids = await call<number[]>(`${kind.name}.${kind.member}.list`, [realm, id], {
-      limit: MEMBERS + 1,
-    })
-    const found = await Promise.allSettled(
-      ids.slice(0, MEMBERS).map((session) => call('session.get', [realm, session])),
-    )
-    return {
-      hasMore: ids.length > MEMBERS,
-      // Others have left meanwhile.
-      sessions: found.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : [])),
-    }
-  }, [realm, id])
+  const members = usePages(
+    async (after) => {
+      const ids = await call<number[]>(`${kind.name}.${kind.member}.list`, [realm, id], {
+        limit: MEMBERS + 1,
+        after,
+      })
+      const found = await Promise.allSettled(
+        ids.slice(0, MEMBERS).map((session) => call('session.get', [realm, session])),
+      )
+      return {
+        // The other sessions have ended since the list was read.
+        content: found.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : [])),
+        next: ids.length > MEMBERS && ids[MEMBERS - 1],
+      }
+    },
+    [realm, plain(id)],
+    { name: `${plain(id)}.page` },
+  )
   return (
     <Of loaded={members}>
-      {({ sessions, hasMore }) => (
+      {({ content: sessions }) => (
         <>
           <ul class="plain">
             {sessions.map((session) => (
@@ -167,8 +174,8 @@ export function Members({ realm, id, of }: { realm: string; id: number; of: Kind
               </li>
             ))}
           </ul>
-          {hasMore && <p class="quiet">These are the first {MEMBERS}.</p>}
           {!sessions.length && <p class="quiet">There are none left.</p>}
+          <Pager of={members} />
         </>
       )}
     </Of>

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
+import { idOf } from '../json'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { Inspection, ListedSession, Session, SessionRoute } from '../model'
 import { Change, Opener } from '../parts/change'
@@ -71,8 +72,8 @@ export function SessionList({ realm, user }: { realm: string; user?: string }) {
 }
 
 export function SessionPage({ realm, id }: { realm: string; id: string }) {
-  const session = useLoad(() => call('session.get', [realm, Number(id)]), [realm, id], LIVE)
-  const inspection = useLoad(() => call('session.inspect', [realm, Number(id)]), [realm, id], LIVE)
+  const session = useLoad(() => call('session.get', [realm, idOf(id)]), [realm, id], LIVE)
+  const inspection = useLoad(() => call('session.inspect', [realm, idOf(id)]), [realm, id], LIVE)
   return (
     <>
       <Heading text={session.value ? `Session of ${session.value.authid}` : 'Session'}>

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { type Answer, ask, type Keywords, Refusal } from '../api'
-import { parse } from '../json'
+import { parseTyped } from '../json'
 import { compare } from '../lines'
 import { Change, only } from './change'
 import { Code } from './fields'
@@ -11,7 +11,7 @@ import { Json } from './payload'
 /** So many lines are shown around those that change. */
 const AROUND = 2
 
-const written = (document: object) => JSON.stringify(document, null, 2)
+const written = (document: unknown) => JSON.stringify(document, null, 2)
 
 export const Document = ({ of }: { of: object }) => <Json title="JSON" of={of} />
 
@@ -96,9 +96,9 @@ export function EditDocument({
   )
 }
 
-function parsed(text: string): object | undefined {
+function parsed(text: string): unknown {
   try {
-    return parse<object | null>(text) ?? undefined
+    return parseTyped(text)
   } catch {
     return undefined // The node says what is wrong with it.
   }

@@ -1,11 +1,11 @@
 // The rows that a PostgreSQL outbox has set aside, and their repair.
 import { useState } from 'preact/hooks'
-import { ask, call } from '../api'
-import { FRESH, LIVE, useLoad } from '../load'
+import { ask } from '../api'
+import { FRESH, LIVE } from '../load'
 import { useMay } from '../rights'
-import { count } from '../text'
 import { Change, Opener } from './change'
 import { Of, Section } from './page'
+import { Pager, usePages } from './pager'
 import { Table } from './table'
 import { Uri } from './uri'
 
@@ -14,9 +14,6 @@ interface Outbox {
   /** The number of failed rows; undefined while the table is not counted. */
   total: number | undefined
 }
-
-/** `postgres.failed` returns at most this many rows. */
-const ROWS_MAX = 100
 
 let latest: Promise<unknown> = Promise.resolve()
 
@@ -34,23 +31,26 @@ export function FailedRows(outbox: Outbox) {
 function Rows({ name, total }: Outbox) {
   // A retried row can fail again before the total changes.
   const [retries, setRetries] = useState(0)
-  const rows = useLoad(
-    () => inTurn(() => call('postgres.failed', [name])),
-    [name, total, retries],
-    retries ? LIVE : FRESH,
+  const rows = usePages(
+    async (after) => {
+      const { value, next } = await inTurn(() => ask('postgres.failed', [name], { after, paged: true }))
+      return { content: value, next }
+    },
+    [name],
+    { seconds: retries ? LIVE : FRESH, version: `${total} ${retries}` },
   )
   const onDone = () => setRetries(retries + 1)
   return (
     <Section
       title="Failed rows"
       about="Correct a row or the cause of its error, and retry it. To discard a row, delete it with SQL."
-      actions={!!rows.value?.length && <Retry name={name} onDone={onDone} />}
+      actions={!!rows.value?.content.length && <Retry name={name} onDone={onDone} />}
     >
       <Of loaded={rows}>
-        {(value) => (
+        {({ content }) => (
           <>
             <Table
-              rows={value}
+              rows={content}
               keyOf={(row) => row.id}
               empty="The table has no failed rows."
               columns={[
@@ -65,7 +65,9 @@ function Rows({ name, total }: Outbox) {
                 },
               ]}
             />
-            {value.length === ROWS_MAX && <p class="quiet">These are the first {count(ROWS_MAX)} rows.</p>}
+            <div class="tools">
+              <Pager of={rows} />
+            </div>
           </>
         )}
       </Of>

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
-import { useId } from 'preact/hooks'
+import { useId, useState } from 'preact/hooks'
 import { Refusal } from '../api'
-import { parse } from '../json'
+import { parseTyped } from '../json'
 
 /** A text that somebody types. */
 export function Text({
@@ -204,11 +204,24 @@ export function Choices({
   )
 }
 
+/**
+ * Returns the edited copy of a document, a function that binds a field to one of its keys, and a setter.
+ * A field stores its text unchanged, because only the node reads numbers, sizes and durations.
+ */
+export function useDraft(initial: Record<string, unknown>) {
+  const [draft, setDraft] = useState(initial)
+  const field = (key: string) => ({
+    value: String(draft[key] ?? ''),
+    onInput: (text: string) => setDraft({ ...draft, [key]: text || null }),
+  })
+  return [draft, field, setDraft] as const
+}
+
 /** Returns the value of a field with JSON, or refuses it by its label. */
 export function parsed(label: string, text: string, expected: string, isValid: (value: unknown) => boolean) {
   let value: unknown
   try {
-    value = parse(text)
+    value = parseTyped(text)
   } catch (failure) {
     throw new Refusal(
       400,
