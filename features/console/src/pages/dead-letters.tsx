@@ -1,11 +1,12 @@
 import { useState } from 'preact/hooks'
-import { ask, call } from '../api'
+import { ask, call, Refusal } from '../api'
 import { LIVE, useLoad } from '../load'
-import type { ConsumerView, DeadLetter } from '../model'
+import type { ConsumerView, DeadLetter, EventPage, Payload } from '../model'
 import { Change, Opener } from '../parts/change'
 import { contains } from '../parts/events'
 import { Choice, Text, Time } from '../parts/fields'
-import { Count, Facts, Heading, Of, Remarks } from '../parts/page'
+import { Count, Facts, Heading, Of } from '../parts/page'
+import { Pager, usePages } from '../parts/pager'
 import { PayloadViewer, Preview } from '../parts/payload'
 import { Table } from '../parts/table'
 import { Uri } from '../parts/uri'
@@ -15,6 +16,8 @@ import { ConsumerState } from './consumers'
 
 /** The node lists this in place of a large payload. */
 const TOO_LARGE = /^\(larger than /
+
+const GONE = { omitted: 'the dead letter was not found' }
 
 export function DeadLetters({ realm }: { realm: string }) {
   const consumers = useLoad(() => call('consumer.list', [realm]), [realm], LIVE)
@@ -70,9 +73,19 @@ function Letters({ realm, consumer }: Source) {
   const [until, setUntil] = useNoted('until')
   const [text, setText] = useNoted('contains')
   const [outcome, setOutcome] = useState('')
-  const letters = useLoad(
-    () => ask('consumer.dead_letter.list', [realm, consumer.name], { since, until }),
-    [since, until, consumer.dead_letters, consumer.pending === 0],
+  const letters = usePages(
+    async (after) => {
+      // The list's only warning says that more pages follow.
+      const { value, next } = await ask('consumer.dead_letter.list', [realm, consumer.name], {
+        since,
+        until,
+        after,
+        paged: true,
+      })
+      return { content: value, next }
+    },
+    [since, until],
+    { name: `${consumer.name}.page`, version: `${consumer.dead_letters} ${consumer.pending === 0}` },
   )
   const isRange = !!(since || until)
   const matches = (letter: DeadLetter) =>
@@ -93,7 +106,7 @@ function Letters({ realm, consumer }: Source) {
         <Time label="Failed before" value={until} onInput={setUntil} />
         <Text label="Filter this page" value={text} onInput={setText} isOptional />
         {/* The node cannot select by text, so these would affect dead letters that are not shown. */}
-        {!text && !!letters.value?.value.length && (
+        {!text && !!letters.value?.content.length && (
           <Repair
             realm={realm}
             consumer={consumer}
@@ -110,13 +123,10 @@ function Letters({ realm, consumer }: Source) {
         </p>
       )}
       <Of loaded={letters}>
-        {({ value, warnings }) => (
+        {({ content }) => (
           <>
-            <Remarks
-              of={warnings.map((warning) => warning.replace('use since or limit', 'set “Failed since”'))}
-            />
             <Table
-              rows={value.filter(matches)}
+              rows={content.filter(matches)}
               keyOf={(letter) => letter.dead_letter_publication}
               empty={text || isRange ? 'No dead letters match.' : `“${consumer.name}” has no dead letters.`}
               detail={(letter) => <Detail realm={realm} consumer={consumer} letter={letter} />}
@@ -136,7 +146,12 @@ function Letters({ realm, consumer }: Source) {
                 {
                   title: 'Payload',
                   isWide: true,
-                  cell: (letter) => <Preview of={withoutPlaceholder(letter)} />,
+                  cell: (letter) =>
+                    isLarge(letter) ? (
+                      <span class="quiet">Large; expand the row to read it.</span>
+                    ) : (
+                      <Preview of={letter} />
+                    ),
                 },
                 {
                   title: 'Actions',
@@ -154,6 +169,9 @@ function Letters({ realm, consumer }: Source) {
                 },
               ]}
             />
+            <div class="tools">
+              <Pager of={letters} />
+            </div>
           </>
         )}
       </Of>
@@ -163,9 +181,6 @@ function Letters({ realm, consumer }: Source) {
 
 const isLarge = ({ args }: DeadLetter) =>
   args?.length === 1 && typeof args[0] === 'string' && TOO_LARGE.test(args[0])
-
-const withoutPlaceholder = (letter: DeadLetter) =>
-  isLarge(letter) ? { omitted: 'the payload is large' } : letter
 
 function Detail({ letter, ...source }: Source & { letter: DeadLetter }) {
   return (
@@ -184,18 +199,42 @@ function Detail({ letter, ...source }: Source & { letter: DeadLetter }) {
   )
 }
 
-/** Reads the payload from the dead-letter topic's history. */
-function LargePayload({ realm, consumer, letter }: Source & { letter: DeadLetter }) {
-  const loaded = useLoad(async () => {
-    const after = new Date(Date.parse(letter.failed_at) - 1).toISOString()
-    const { events } = await call('history.read', [realm, consumer.dead_letter], {
-      after,
-      limit: 20,
-    })
-    const event = events.find(({ publication }) => publication === letter.dead_letter_publication)
-    const { dead_letter: _, ...kwargs } = event?.kwargs ?? {}
-    return event ? { ...event, kwargs } : { omitted: `look for it in the history ${consumer.dead_letter}` }
-  }, [letter.dead_letter_publication])
+/** Finds a dead letter's payload in its history, among the events of the same millisecond. */
+async function storedPayload({ realm, consumer }: Source, letter: DeadLetter): Promise<Payload> {
+  const failed = Date.parse(letter.failed_at)
+  let after = new Date(failed - 1).toISOString()
+  for (;;) {
+    const page: EventPage = await call('history.read', [realm, consumer.dead_letter], { after, limit: 20 })
+    const event = page.events.find(({ publication }) => publication === letter.dead_letter_publication)
+    if (event) {
+      const { dead_letter: _, ...kwargs } = event.kwargs ?? {}
+      return { ...event, kwargs }
+    }
+    if (!page.more || page.events.some(({ time }) => Date.parse(time) > failed)) {
+      return GONE
+    }
+    after = page.position
+  }
+}
+
+/** This searches all dead letters, but needs no permission to read histories. */
+async function listedPayload({ realm, consumer }: Source, letter: DeadLetter): Promise<Payload> {
+  const [found] = await call('consumer.dead_letter.list', [realm, consumer.name], {
+    publication: letter.dead_letter_publication,
+  })
+  return found ?? GONE
+}
+
+function LargePayload({ letter, ...source }: Source & { letter: DeadLetter }) {
+  const loaded = useLoad(
+    () =>
+      storedPayload(source, letter).catch((failure) =>
+        failure instanceof Refusal && failure.status === 403
+          ? listedPayload(source, letter)
+          : Promise.reject(failure),
+      ),
+    [letter.dead_letter_publication],
+  )
   return <Of loaded={loaded}>{(payload) => <PayloadViewer of={payload} />}</Of>
 }
 

@@ -40,6 +40,7 @@ final class RepairProcedures {
   private static final Duration SCAN_TIME = Duration.ofSeconds(15);
   private static final int LISTED_DEFAULT = 100;
   private static final long LISTED_BYTES_MAX = 512 << 10;
+  private static final long LISTED_PAYLOAD_MAX = 4 << 10;
 
   /** The most dead letters that one call replays. It compares their publication ids in memory. */
   private static final int REPLAYED_MAX = 20_000;
@@ -96,6 +97,10 @@ final class RepairProcedures {
     access.checkReading(call, consumer);
     LetterSelection selection = LetterSelection.of(call);
     long limit = call.numberKeyword("limit", LISTED_DEFAULT);
+    long payloadMax =
+        selection.publication() == 0
+            ? LISTED_PAYLOAD_MAX
+            : Math.clamp(call.call().answerSizeMax() / 4, LISTED_PAYLOAD_MAX, LISTED_BYTES_MAX);
     boolean seesAll = access.isAdministrator(call);
     CreatorRights rights = consumers.rightsOf(consumer);
     List<DeadLetter> found = new ArrayList<>();
@@ -113,7 +118,8 @@ final class RepairProcedures {
                 return Scan.Action.STOP;
               }
               boolean isShown = seesAll || !rights.isExcludedFrom(letter.stored().event());
-              DeadLetter small = isShown ? letter.withoutLargePayload() : letter.withoutContent();
+              DeadLetter small =
+                  isShown ? letter.withoutPayloadAbove(payloadMax) : letter.withoutContent();
               bytes.addAndGet(small.stored().event().bytes() + small.reason().toString().length());
               found.add(small);
               return Scan.Action.CLOSE;

@@ -33,7 +33,6 @@ public record DeadLetter(
 
   public static final String KEYWORD = "dead_letter";
 
-  private static final long SHOWN_BYTES_MAX = 4 << 10;
   private static final String TOO_LARGE = "(larger than 4 KiB; use starling history read)";
   private static final String HIDDEN = "(addressed to other receivers)";
 
@@ -67,10 +66,10 @@ public record DeadLetter(
     return consumer.equals(reason.get("consumer"));
   }
 
-  /** Returns the dead letter without a payload that is too large to show. */
-  public DeadLetter withoutLargePayload() {
+  /** Returns the dead letter without a payload that exceeds a number of bytes. */
+  public DeadLetter withoutPayloadAbove(long bytesMax) {
     KeptEvent event = stored.event();
-    if (event.bytes() - reason.toString().length() <= SHOWN_BYTES_MAX) {
+    if (event.bytes() - reason.toString().length() <= bytesMax) {
       return this;
     }
     return replaced(TOO_LARGE, reason);
