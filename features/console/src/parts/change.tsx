@@ -1,7 +1,7 @@
 // Whatever changes something shows first what will be different.
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { type Answer, ask, type Keywords, type Refusal, type Remedy } from '../api'
+import { type Answer, ask, type Keywords, type Refusal, type Remedy, warningsReceiver } from '../api'
 import { asRefusal, refresh } from '../load'
 import { useMay } from '../rights'
 import { labelOf, plain, sentence } from '../text'
@@ -136,6 +136,12 @@ export function Change<T>({
   const [isBusy, setBusy] = useState(false)
   useEffect(() => dialog.current?.showModal(), [])
 
+  // A poll can remove the dialog with its button. The page then shows what the node has said.
+  const [report] = useState(warningsReceiver)
+  const unread = useRef<string[]>([])
+  const handOver = () => report('change', unread.current)
+  useEffect(() => handOver, [])
+
   const attempt = async (remedy?: Remedy) => {
     setBusy(true)
     setFailure(undefined)
@@ -145,12 +151,17 @@ export function Change<T>({
       }
       const answer = await apply(remedy && 'force' in remedy ? { force: true } : {})
       setAnswered(answer)
+      unread.current = answer.warnings
       if (!answer.warnings.length) {
         dialog.current?.close() // It gives the focus back to its button.
         finish(answer)
       }
     } catch (refused) {
       setFailure(asRefusal(refused))
+      unread.current = [asRefusal(refused).message]
+    }
+    if (!dialog.current) {
+      handOver()
     }
     setBusy(false)
   }
@@ -170,7 +181,10 @@ export function Change<T>({
 
   // What is done may take the dialog away with it, so remarks are read first.
   // A refusal often means that the page is out of date.
-  const leave = () => (warnings.length || failure ? finish(answered) : close())
+  const leave = () => {
+    unread.current = []
+    return warnings.length || failure ? finish(answered) : close()
+  }
 
   // A remedy holds only for the input that was refused.
   const remedy = failure?.remedy
