@@ -11,6 +11,9 @@ export interface Place {
 
 let visits = 0
 
+/** The event after a page has changed the address's query. */
+const NOTED = 'noted'
+
 /** Returns the address of a place, for links. */
 export function to(...segments: (string | number)[]): string {
   return `#/${segments.map((segment) => encodeURIComponent(segment)).join('/')}`
@@ -28,7 +31,7 @@ export function go(address: string): void {
   location.hash = address
 }
 
-function here(): Place {
+export function here(): Place {
   const [path = '', query = ''] = location.hash.replace(/^#\/?/, '').split('?', 2)
   return {
     segments: path ? path.split('/').map(decoded) : [],
@@ -57,10 +60,32 @@ export function usePlace(): Place {
   return place
 }
 
+/** Returns the realm that the address names. It is empty on a page about the whole cluster. */
+export function realmOfPage(): string {
+  const { segments, query } = here()
+  return (segments[0] === 'realms' ? segments[1] : query.get('realm')) ?? ''
+}
+
+/** Returns `realmOfPage`, and renders again when it changes. */
+export function useRealmOfPage(): string {
+  const [, setRealm] = useState(realmOfPage)
+  useLayoutEffect(() => {
+    const follow = () => setRealm(realmOfPage())
+    addEventListener('hashchange', follow)
+    addEventListener(NOTED, follow)
+    return () => {
+      removeEventListener('hashchange', follow)
+      removeEventListener(NOTED, follow)
+    }
+  }, [])
+  return realmOfPage()
+}
+
 /** Notes in the address how a page is shown, so that one can come back to it. */
 function note(query: Record<string, string>, state: unknown = history.state): void {
   const [path] = location.hash.split('?', 1)
   history.replaceState(state, '', showing(path || '#/', { ...Object.fromEntries(here().query), ...query }))
+  dispatchEvent(new Event(NOTED))
 }
 
 /** Keeps a value for Back and a reload, but out of the address, which is shared and recorded. */

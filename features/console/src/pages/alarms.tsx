@@ -9,6 +9,7 @@ import { Advice } from '../parts/advice'
 import { useNodeFilter } from '../parts/nodes'
 import { Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
+import { useWho } from '../rights'
 import { to } from '../route'
 import { counted, duration, sentence, when } from '../text'
 
@@ -29,6 +30,14 @@ function pageOf(name: string, subject: string): string | undefined {
     return to('realms', realm, 'webhooks', webhook)
   }
   return [...PAGES].find(([start]) => name.startsWith(`${start}_`))?.[1](subject)
+}
+
+/** An alarm's text, with links into the realm that its subject names. */
+function AlarmText({ subject, text }: { subject: string; text: string }) {
+  const { realms } = useWho()
+  // Such as `billing in com.shop`, or with the realm first, such as `com.shop/crm`.
+  const words = [/ (?:in|of) (\S+)$/.exec(subject)?.[1] ?? '', ...subject.split(/[ /]/)]
+  return <Advice text={text} realm={words.find((word) => realms.includes(word)) ?? ''} />
 }
 
 function Subject({ name, subject }: { name: string; subject: string }) {
@@ -86,19 +95,25 @@ function Origin({ alarm: { name, subject, nodes, severity, raised_at } }: { alar
   )
 }
 
-function Description({ alarm: { name, summary, text }, isBrief }: { alarm: Alarm; isBrief: boolean }) {
+function Description({
+  alarm: { name, subject, summary, text },
+  isBrief,
+}: {
+  alarm: Alarm
+  isBrief: boolean
+}) {
   return (
     <>
       {summary && (
         <p>
           <strong>
-            <Advice text={summary} />
+            <AlarmText subject={subject} text={summary} />
           </strong>{' '}
-          {!isBrief && <Advice text={advice[name] ?? ''} />}
+          {!isBrief && <AlarmText subject={subject} text={advice[name] ?? ''} />}
         </p>
       )}
       <p>
-        <Advice text={sentence(text)} />
+        <AlarmText subject={subject} text={sentence(text)} />
       </p>
     </>
   )
@@ -154,7 +169,7 @@ const PAST: Column<PastAlarm>[] = [
     isWide: true,
     cell: ({ name, subject, text }) => (
       <div class="words">
-        <Advice text={sentence(text)} />
+        <AlarmText subject={subject} text={sentence(text)} />
         <div class="quiet">
           <code>{name}</code> · <Subject name={name} subject={subject} />
         </div>

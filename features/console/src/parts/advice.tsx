@@ -1,10 +1,15 @@
 // Shows the node's advice. A command that has a page in the console becomes a link to that page.
 import type { ComponentChildren } from 'preact'
 import { useWho } from '../rights'
-import { showing, to } from '../route'
+import { realmOfPage, showing, to } from '../route'
 
-/** Returns a page's title and address. `args` are the words after the command. */
-type Page = (realm: string, args: string[]) => [title: string, href: string]
+/**
+ * Returns a page's title and address.
+ *
+ * @param args the words after the command and its realm
+ * @param known the realm that the advice is about; empty if `realm` is only the menu's
+ */
+type Page = (realm: string, args: string[], known: string) => [title: string, href: string]
 
 const inRealm =
   (title: string, ...path: string[]): Page =>
@@ -12,13 +17,18 @@ const inRealm =
 
 const question =
   (title: string, name: string): Page =>
-  (realm) => [title, showing(to('why', name), { realm })]
+  (_realm, _args, known) => [title, showing(to('why', name), { realm: known })]
 
-/** For the arguments `REALM --procedure URI --unread`. */
-const failedTasks: Page = (realm, [named = realm, , procedure = '']) => [
+/** For the arguments `--procedure URI --unread`. */
+const failedTasks: Page = (realm, [, procedure = '']) => [
   'Failed tasks',
-  showing(to('realms', named, 'tasks'), { procedure, state: 'unread' }),
+  showing(to('realms', realm, 'tasks'), { procedure, state: 'unread' }),
 ]
+
+const consumer: Page = (realm, [name]) =>
+  name
+    ? [`Consumer ${name}`, to('realms', realm, 'consumers', name)]
+    : ['Consumers', to('realms', realm, 'consumers')]
 
 const PAGES: Record<string, Page> = {
   'alarm list': () => ['Alarms', to('alarms')],
@@ -27,12 +37,12 @@ const PAGES: Record<string, Page> = {
   'connector resume': inRealm('Connectors', 'documents', 'connector'),
   'connector status': inRealm('Connectors', 'documents', 'connector'),
   'consumer create': inRealm('Consumers', 'consumers'),
-  'consumer dead-letters list': (realm, [named, consumer = '']) => [
+  'consumer dead-letters list': (realm, [name = '']) => [
     'Dead letters',
-    showing(to('realms', named ?? realm, 'dead-letters'), { consumer }),
+    showing(to('realms', realm, 'dead-letters'), { consumer: name }),
   ],
-  'consumer get': inRealm('Consumers', 'consumers'),
-  'consumer resume': inRealm('Consumers', 'consumers'),
+  'consumer get': consumer,
+  'consumer resume': consumer,
   'grant create': inRealm('Grants', 'grants'),
   'grant explain': question('Would it work?', 'may'),
   'grant revoke': inRealm('Grants', 'grants'),
@@ -46,18 +56,15 @@ const PAGES: Record<string, Page> = {
   'session list': inRealm('Sessions', 'sessions'),
   'source add': inRealm('Sources', 'sources'),
   'subscription list': inRealm('Subscriptions', 'subscriptions'),
-  'task inspect': (realm, [named = realm, id = '']) => [
-    `Task ${id.slice(0, 8)}`,
-    to('realms', named, 'tasks', id),
-  ],
+  'task inspect': (realm, [id = '']) => [`Task ${id.slice(0, 8)}`, to('realms', realm, 'tasks', id)],
   'task list': failedTasks,
   'task retry': failedTasks,
   top: question('Who floods?', 'floods'),
   trace: question('Live trace', 'trace'),
   'user add': inRealm('Users', 'users'),
   'user enable': inRealm('Users', 'users'),
-  'why dropped': () => ['Lost messages', to('why', 'losses')],
-  'why login': () => ['Refused logins', to('why', 'logins')],
+  'why dropped': question('Lost messages', 'losses'),
+  'why login': question('Refused logins', 'logins'),
 }
 
 /** Code in backquotes, a command in single quotes, or the one command that alarms do not quote. */
@@ -71,29 +78,42 @@ const LEADS: Record<string, string> = {
   'until ': 'until you resume it in ',
 }
 
+/** @param realm what the text is about, unless a command names a realm. It is empty for the whole cluster. */
 export function Advice({ text, realm }: { text: string; realm?: string }) {
-  const chosen = useWho().realm
-  const linkTo = (code: string) => {
+  const { realm: chosen, realms } = useWho()
+  const pageOf = (code: string) => {
     const [command = '', page] =
       Object.entries(PAGES).find(([name]) => `${code} `.startsWith(`starling ${name} `)) ?? []
-    const [title, href] = page?.(realm ?? chosen, code.split(' ').slice(command.split(' ').length + 1)) ?? []
-    return href && <a href={href}>{title}</a>
+    const args = code.split(' ').slice(command.split(' ').length + 1)
+    const isNamed = [realm, ...realms].includes(args[0] ?? '-')
+    const known = (isNamed ? args.shift() : realm) ?? realmOfPage()
+    return page?.(known || chosen, args, known)
   }
+  const link = ([title, href]: [string, string]) => <a href={href}>{title}</a>
   // A remedy that is only a command has the values to enter, so it stays next to the link.
-  if (linkTo(text)) {
+  const only = pageOf(text)
+  if (only) {
     return (
       <>
-        use {linkTo(text)}, or run <code>{text}</code>
+        use {link(only)}, or run <code>{text}</code>
       </>
     )
   }
   const parts: ComponentChildren[] = []
+  const linked = new Set<string>()
   let end = 0
   for (const match of text.matchAll(QUOTED)) {
     const [whole, lead = '', ...quoted] = match
     const code = quoted.find((each) => each !== undefined) ?? ''
-    const link = linkTo(code)
-    parts.push(text.slice(end, match.index), link ? LEADS[lead] : lead, link || <code>{code}</code>)
+    const page = pageOf(code)
+    parts.push(text.slice(end, match.index))
+    // A second link to the same page would not say what to do there.
+    if (page && !linked.has(page[1])) {
+      linked.add(page[1])
+      parts.push(LEADS[lead], link(page))
+    } else {
+      parts.push(lead, <code>{code}</code>)
+    }
     end = match.index + whole.length
   }
   return <>{[...parts, text.slice(end)]}</>

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks'
 import type { TrafficRow } from '../model'
-import { to } from '../route'
+import { realmOfPage, showing, to } from '../route'
 import { count } from '../text'
 
 const LINES_MAX = 30
@@ -94,7 +94,7 @@ export function CallMap({ rows }: { rows: TrafficRow[] }) {
       <figcaption class="quiet">
         A thicker line means more calls. On a dashed red line, at least {FAILING * 100}% of them failed.
         Select a user or a procedure to highlight its lines. Calls that reached no callee are under{' '}
-        <a href={to('why', 'losses')}>Lost messages</a>.
+        <a href={showing(to('why', 'losses'), { realm: realmOfPage() })}>Lost messages</a>.
         {rows.length > shown.length && ` Only the ${LINES_MAX} busiest pairs are drawn.`}
       </figcaption>
     </figure>

@@ -80,8 +80,8 @@ final class ConsumerAlarms {
 
   static String pausedByWorker(Definition definition) {
     return definition.webhook() == null
-        ? "a worker has paused the consumer; see last_error in 'starling consumer get', and then"
-            + " run 'starling consumer resume'"
+        ? ("a worker has paused the consumer; see last_error in '" + definition.command("get"))
+            + ("', and then run '" + definition.command("resume") + "'")
         : definition.label()
             + " has paused itself; see its last error, and then run "
             + definition.command("resume");
@@ -147,6 +147,6 @@ final class ConsumerAlarms {
             + ErrorText.withoutMessage(error)
             + (definition.document().deadLetter() == null
                 ? "; fix the worker, or set dead_letter"
-                : "; see last_error in starling consumer get");
+                : "; see last_error in '" + definition.command("get") + "'");
   }
 }
