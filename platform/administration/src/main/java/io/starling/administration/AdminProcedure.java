@@ -78,7 +78,6 @@ public final class AdminProcedure {
   private final List<Argument> arguments;
   private final List<Argument> keywords = new ArrayList<>();
   private final List<Argument> selectors = new ArrayList<>();
-  private boolean needsGrant = true;
   private final List<HttpPath> paths = new ArrayList<>();
   private final List<String> bondyNames = new ArrayList<>();
   private final List<String> ignoredFromBondy = new ArrayList<>();
@@ -221,17 +220,6 @@ public final class AdminProcedure {
   public AdminProcedure inPagesBy(String... keys) {
     pageKeys = List.of(keys);
     return inPages();
-  }
-
-  /** Lets every session call it. Its work must reveal nothing but the caller's own permissions. */
-  AdminProcedure withoutGrant() {
-    needsGrant = false;
-    return this;
-  }
-
-  /** Returns which grants allow a call. */
-  GrantRule grantRule() {
-    return needsGrant ? scope.grantRule() : GrantRule.NONE;
   }
 
   /** Returns whether it lists in pages. Its work then calls {@link AdminCall#continuesAfter}. */

@@ -338,7 +338,7 @@ public final class AdminProcedures implements Services {
   /** Returns which grants allow a call of any procedure. */
   private GrantRule ruleOf(Uri realm, Uri uri) {
     Named named = procedures.get(uri);
-    return named == null ? protection.ruleOf(realm, uri) : named.procedure.grantRule();
+    return named == null ? protection.ruleOf(realm, uri) : named.procedure.scope().grantRule();
   }
 
   /** Returns {@link AdminProcedure#refusesUnreadInput}; true for any other procedure. */

@@ -94,7 +94,7 @@ final class MetaApiProcedures {
                     + " string[]}")
             .keywords(Argument.flag("denied"))
             .at("GET /session"),
-        ofSession("session.denied", MetaApiProcedures::denied).returns("string[]").withoutGrant(),
+        ofSession("session.denied", MetaApiProcedures::denied).returns("string[]"),
         ofRealm("session.list", this::sessions)
             .returns(LISTED_SESSION_SHAPE + "[]")
             .inPages(number("after"))
