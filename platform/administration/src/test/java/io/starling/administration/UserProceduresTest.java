@@ -85,7 +85,7 @@ class UserProceduresTest extends AdminProceduresFixture {
         .isEqualTo("wamp.error.invalid_argument: username: cannot be changed");
     assertThat(admin("user.update", "bob", Map.of("groups", List.of("nobody"))))
         .asString()
-        .startsWith("wamp.error.invalid_argument: groups[0]");
+        .startsWith("wamp.error.invalid_argument: groups: ");
     assertThat(admin("user.disable", "bob")).isEqualTo("done");
     assertThat(admin("user.is_enabled", "bob")).isEqualTo(false);
     assertThat(admin("user.enable", "bob")).isEqualTo("done");

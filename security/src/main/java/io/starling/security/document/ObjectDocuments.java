@@ -138,6 +138,10 @@ public final class ObjectDocuments {
   }
 
   private <T> T read(Map<String, ?> document, Function<Location, @Nullable T> reader) {
+    return DocumentException.withShortPaths(document, () -> readWithFullPaths(document, reader));
+  }
+
+  private <T> T readWithFullPaths(Map<String, ?> document, Function<Location, @Nullable T> reader) {
     Problems problems = new Problems();
     T read = reader.apply(problems.locate(document));
     problems.warnings().forEach(warning -> problems.error(warning.path(), warning.message()));
