@@ -194,6 +194,7 @@ public final class AdminProcedures implements Services {
     explainer.risks().forEach(call::warn);
     for (Realm realm : directory.realms()) {
       IneffectiveLogins.in(realm).forEach(warning -> call.warn(realm + ": " + warning));
+      call.remark(new MissingHashes(context.changes()).warnings(realm));
     }
     List<String> all = new ArrayList<>(Findings.of(directory));
     for (DecidingProcedure procedure : MissingRegisterGrants.in(directory)) {

@@ -13,6 +13,7 @@ import io.starling.security.directory.Changes;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.document.DocumentException;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.PasswordMaker;
 import io.starling.security.document.RealmDocuments;
@@ -51,6 +52,7 @@ final class RealmProcedures {
   private final Function<Uri, List<HistoryReader>> readers;
   private final RealmSections sections;
   private final LossGuard guard;
+  private final MissingHashes hashes;
   private final UnaryOperator<String> namedSecrets;
 
   RealmProcedures(
@@ -64,6 +66,7 @@ final class RealmProcedures {
     this.sections = sections;
     this.readers = readers;
     this.guard = guard;
+    this.hashes = new MissingHashes(context.changes());
     this.context = context;
     this.masterRealm = masterRealm;
   }
@@ -185,7 +188,9 @@ final class RealmProcedures {
   private @Nullable Object create(AdminCall call) {
     SecurityDirectory directory = context.directory();
     RealmContent content =
-        content(call, directory, call.dict(0), directory::realm, context.maker());
+        DocumentException.withShortPaths(
+            call.dict(0),
+            () -> content(call, directory, call.dict(0), directory::realm, context.maker()));
     Uri uri = content.definition().uri();
     context
         .changes()
@@ -211,11 +216,16 @@ final class RealmProcedures {
                 directory::realm,
                 passwords);
     // Hash passwords first: it is slow, and would block all other changes later.
-    RealmContent content = wanted.apply(context.directory());
+    RealmContent content =
+        DocumentException.withShortPaths(call.dict(1), () -> wanted.apply(context.directory()));
     guard.checkDelays(content.definition(), List.of());
     LossGuard.Losses losses = guard.ofKeeping(named(call), content.definition().histories());
     losses.requireForce(call);
-    context.changes().run(draft -> draft.merge(wanted.apply(draft)));
+    hashes.warnOfChange(
+        call,
+        context.directory(),
+        uri,
+        () -> context.changes().run(draft -> draft.merge(wanted.apply(draft))));
     losses.reportDiscarded(call);
     return view(uri);
   }
@@ -413,9 +423,9 @@ final class RealmProcedures {
         .take(call.call().session(), call.dict(0), call.numberKeyword("uploaded", 0));
   }
 
-  private static List<Map<String, String>> apply(
+  private List<Map<String, String>> apply(
       SecurityDirectory draft, AdminCall call, RealmDifference difference, Set<String> keys) {
-    difference.apply(draft);
+    hashes.warnOfChange(call, draft, difference.definition().uri(), () -> difference.apply(draft));
     call.remark(difference.findings(draft));
     if (!call.flagKeyword(Pruning.PRUNE)) {
       call.remark(difference.keptWarnings(keys));

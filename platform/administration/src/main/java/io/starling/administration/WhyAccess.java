@@ -145,7 +145,23 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
     if (realm.isSecurityEnabled() && !hasExternalUsers() && !hasSource(user)) {
       return Check.fails("login", "no source of " + realm + " admits " + name, ADD_SOURCE);
     }
-    return mayLogIn(name);
+    List<MissingHashes.Gap> gaps = MissingHashes.of(realm, user);
+    if (gaps.isEmpty()) {
+      return mayLogIn(name);
+    }
+    List<AuthMethod> unusable = gaps.stream().map(MissingHashes.Gap::method).toList();
+    String reason =
+        "their password has no hash for "
+            + String.join(" or ", unusable.stream().map(AuthMethod::wireName).toList());
+    String remedy = gaps.getFirst().remedy();
+    boolean hasOtherMethod =
+        realm
+            .usableSources(new Role.OfUser(user.username()))
+            .map(Source::method)
+            .anyMatch(method -> method != AuthMethod.ANONYMOUS && !unusable.contains(method));
+    return hasOtherMethod
+        ? Check.passes("login", name + " may log in, but " + reason + "; " + remedy)
+        : Check.fails("login", name + " cannot log in, because " + reason, remedy);
   }
 
   private static Check mayLogIn(String name) {

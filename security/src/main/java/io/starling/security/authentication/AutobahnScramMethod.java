@@ -105,12 +105,7 @@ final class AutobahnScramMethod implements Method {
       return claim.disproven("the proof is not Base64");
     }
     if (!Scram.isProof(candidate, base64.decode(password.storedKey()), signed)) {
-      return claim.disproven(
-          claim.has(PasswordRecord.AutobahnScram.class)
-              ? "wrong password"
-              : "the user has no password record with the kdf "
-                  + PasswordRecord.AutobahnScram.KDF
-                  + ", which scram needs");
+      return claim.disproven(PasswordRecord.AutobahnScram.class, "wrong password");
     }
     byte[] signature = Scram.serverSignature(base64.decode(password.serverKey()), signed);
     return claim.proven(

@@ -185,11 +185,6 @@ final class Claim {
     return Passwords.cheapest(passwords()).orElse(mock);
   }
 
-  /** Returns whether the user has a record of a kind. Never reveal this to the client. */
-  boolean has(Class<? extends PasswordRecord> kind) {
-    return stored(kind).isPresent();
-  }
-
   private <T extends PasswordRecord> Optional<T> stored(Class<T> kind) {
     return passwords().stream().filter(kind::isInstance).map(kind::cast).findFirst();
   }
@@ -261,6 +256,13 @@ final class Claim {
       return policy.disproven(this, decision.admitted() == null ? decision.whyNot() : why);
     }
     return policy.disproven(this, identity == null ? "no such user" : why);
+  }
+
+  /** Refuses a proof that does not match the {@link #password} of a kind, which may be a decoy. */
+  Step disproven(Class<? extends PasswordRecord> kind, String why) {
+    boolean hasHash = stored(kind).isPresent() && !Passwords.lacksHash(passwords(), method);
+    return disproven(
+        hasHash ? why : "the user has no password hash for " + method + "; set a new password");
   }
 
   /** Like {@link #disproven(String)}, for a client that needs no account. */

@@ -125,7 +125,7 @@ final class ScramMethod implements Method {
       return claim.disproven("the proof is not Base64");
     }
     if (!Scram.isProof(candidate, base64.decode(password.storedKey()), exchange)) {
-      return claim.disproven("wrong password");
+      return claim.disproven(PasswordRecord.Scram.class, "wrong password");
     }
     byte[] verifier = Scram.serverSignature(base64.decode(password.serverKey()), exchange);
     return claim.proven(Map.of("verifier", Base64.getEncoder().encodeToString(verifier)));

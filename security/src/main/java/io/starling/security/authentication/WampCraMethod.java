@@ -53,7 +53,7 @@ final class WampCraMethod implements Method {
                 then.accept(
                     isSignature(signature, password, text)
                         ? claim.proven(Map.of())
-                        : claim.disproven("wrong signature"))));
+                        : claim.disproven(PasswordRecord.Cra.class, "wrong signature"))));
   }
 
   /** Returns the challenge to sign, which reveals nothing new to the client. */

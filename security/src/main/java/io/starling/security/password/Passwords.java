@@ -135,6 +135,30 @@ public final class Passwords implements PasswordMaker {
     return forms;
   }
 
+  /** Returns whether a method needs a record of its own form. */
+  public static boolean needsHash(AuthMethod method) {
+    return method == AuthMethod.WAMPCRA
+        || method == AuthMethod.WAMP_SCRAM
+        || method == AuthMethod.SCRAM;
+  }
+
+  /**
+   * Returns whether a password has no record for a method that needs one. Device secrets and
+   * unsalted secrets are meant for certain methods only, so they lack nothing.
+   */
+  public static boolean lacksHash(List<PasswordRecord> records, AuthMethod method) {
+    if (!needsHash(method) || records.isEmpty()) {
+      return false;
+    }
+    Set<Form> needed = formsFor(List.of(method));
+    return records.stream()
+        .noneMatch(
+            record ->
+                record.isPlainSecret()
+                    || DeviceSecretHash.isIn(record)
+                    || (needed.contains(Form.of(record)) && !MosquittoHash.isIn(record)));
+  }
+
   /** Returns whether records have exactly the forms that {@link #make} creates for the methods. */
   public static boolean areFor(List<AuthMethod> methods, List<PasswordRecord> records) {
     return records.stream().map(Form::of).collect(Collectors.toSet()).equals(formsFor(methods));
