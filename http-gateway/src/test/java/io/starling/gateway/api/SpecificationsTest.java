@@ -334,7 +334,7 @@ class SpecificationsTest {
 
     assertThat(node.list("r").getFirst()).containsEntry("realm_uri", "r");
     assertThatThrownBy(() -> node.load(2, api("b", "S", "y"), of("r")))
-        .hasMessageContaining("which you may not administer");
+        .hasMessageContaining("names the realm S, but is being loaded into r");
   }
 
   @Test
@@ -367,9 +367,9 @@ class SpecificationsTest {
     assertThatThrownBy(() -> node.load(2, api("a", "r", "x"), of("r")))
         .hasMessage("the path /x is taken");
     assertThatThrownBy(() -> node.load(2, api("a", "s", "y"), of("r")))
-        .hasMessage("the API a belongs to the realm s, which you may not administer");
+        .hasMessage("the API a names the realm s, but is being loaded into r; change its realm");
     assertThatThrownBy(() -> node.load(2, api("a", "t", "y"), of("r")))
-        .hasMessage("the API a belongs to the realm t, which you may not administer");
+        .hasMessage("the API a names the realm t, but is being loaded into r; change its realm");
     assertThatThrownBy(() -> node.load(2, api("a", "t", "y")))
         .hasMessageContaining("there is no realm t");
 

@@ -455,7 +455,12 @@ public final class DocumentEditor<T> {
     if (!realmsOf(request).test(realm)) {
       String document = "the " + kind.noun() + " " + id;
       throw new IllegalArgumentException(
-          document + " belongs to the realm " + realm + ", which you may not administer");
+          document
+              + " names the realm "
+              + realm
+              + ", but is being loaded into "
+              + request.realm()
+              + "; change its realm");
     }
     Document<T> before = basis.find(realm, id);
     Boolean paused = item.paused();

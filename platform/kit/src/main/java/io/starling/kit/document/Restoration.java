@@ -101,8 +101,11 @@ final class Restoration {
       default -> {
         findings.fault(
             pointer,
-            "is redacted, and no stored document has the real value; fill in the secret, or export"
-                + " again with --secrets");
+            stored.value() == null
+                ? "is redacted, and no stored document has the real value; fill in the secret, or"
+                    + " export again with --secrets"
+                : "was changed, but still has a hidden part; write the whole value, with its"
+                    + " secret");
         yield value;
       }
     };

@@ -195,7 +195,8 @@ class DocumentStoreTest {
     assertThatThrownBy(() -> load("{name: a, to: [{uri: z, password: (hidden)}]}"))
         .hasMessageContaining("/to/0/password (line 1): is redacted");
     assertThatThrownBy(() -> load("{name: a, url: 'ws://u:(hidden)@elsewhere/'}"))
-        .hasMessageContaining("is redacted");
+        .hasMessageContaining("was changed, but still has a hidden part")
+        .hasMessageNotContaining("--secrets");
   }
 
   @Test
