@@ -32,16 +32,19 @@ const example = (realm: string) => ({
 })
 
 const pathsOf = ({ versions = {} }: ApiView) =>
-  Object.entries(versions).flatMap(([version, { base_path = '', paths = {} }]) =>
+  Object.entries(versions).flatMap(([version, { base_path = '', paths = {}, is_active }]) =>
     Object.entries(paths).map(([path, content]) => ({
-      version,
+      version: is_active === false ? `${version} (inactive)` : version,
       path: base_path + path,
       methods: METHODS.filter((method) => method in Object(content)).map((method) => method.toUpperCase()),
     })),
   )
 
 /** Returns what was loaded, without what the node says of it. */
-const documentOf = ({ refused: _, ...document }: ApiView) => document
+const documentOf = ({ refused, inactive, ...document }: ApiView) => document
+
+const stateOf = ({ inactive, refused }: ApiView) =>
+  inactive ? 'inactive' : refused ? 'partly served' : 'served'
 
 /** The master realm lists the APIs of all realms. */
 const isOf = (realm: string) => (api: ApiView) => api.realm_uri === realm
@@ -87,10 +90,7 @@ export function Apis({ realm }: { realm: string }) {
         },
         { title: 'Name', sort: 'name', isMinor: true, cell: (api) => plain(api.name) },
         { title: 'Versions', isMinor: true, cell: (api) => plain(Object.keys(api.versions ?? {})) },
-        {
-          title: 'State',
-          cell: (api) => (api.refused ? <Tag state="partly served" /> : <Tag state="served" />),
-        },
+        { title: 'State', cell: (api) => <Tag state={stateOf(api)} /> },
         { title: 'Paths', isNumber: true, cell: (api) => count(pathsOf(api).length) },
       ]}
       load={(part) => call('api.list', [realm], { ...part })}

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 @Key(name = "apis", fallback = "[]", doc = "[APIs](gateway.md) to load at each start.")
 final class ApiKind implements DocumentKind<Specification> {
 
+  /** The status key of an API that serves no path, because it has no active version. */
+  static final String INACTIVE = "inactive";
+
   private static final Set<String> USUAL_PATHS = Set.of("/ws", "/wamp/longpoll", "/wamp/sse");
 
   private final Surroundings surroundings;
@@ -241,7 +244,12 @@ final class ApiKind implements DocumentKind<Specification> {
 
   @Override
   public List<String> columns() {
-    return List.of("id", "name", "host", "realm_uri", Specification.REFUSED);
+    return List.of("id", "name", "host", "realm_uri", INACTIVE, Specification.REFUSED);
+  }
+
+  @Override
+  public Set<String> statusKeys() {
+    return Set.of(INACTIVE);
   }
 
   @Override

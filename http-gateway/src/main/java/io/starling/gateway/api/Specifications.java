@@ -347,12 +347,15 @@ final class Specifications implements DocumentHandler<Specification> {
     if (!refused.isEmpty()) {
       view.put(Specification.REFUSED, refused);
     }
+    if (api.content().places().isEmpty()) {
+      view.put(ApiKind.INACTIVE, true);
+    }
     return view;
   }
 
   @Override
   public String viewFields() {
-    return "{id: string, realm_uri: string, refused?: string[]}";
+    return "{id: string, realm_uri: string, refused?: string[], inactive?: boolean}";
   }
 
   @Override

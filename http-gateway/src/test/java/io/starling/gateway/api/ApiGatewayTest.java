@@ -335,7 +335,28 @@ class ApiGatewayTest {
                 SPECIFICATION.replace(
                     "\"realm_uri\": \"com.market\"", "\"realm_uri\": \"com.other\"")))
         .startsWith("wamp.error.invalid_argument")
-        .contains("which you may not administer");
+        .contains("names the realm com.other, but is being loaded into com.market");
+  }
+
+  @Test
+  void anApiWithoutAnActiveVersionIsListedAsInactive() {
+    String inactive =
+        """
+        {"id": "retired", "versions": {"1": {"is_active": false, "base_path": "/retired",
+          "paths": {"/x": {"get": {"action": {"type": "static"}}}}}}}
+        """;
+    seller.call("starling.api.load", inactive).join();
+    Object shown = seller.call("starling.api.get", "retired").join().value();
+
+    assertThat(shown).asString().contains("inactive=true");
+    assertThat(seller.call("starling.api.load", shown).join().value())
+        .asString()
+        .contains("warnings=[]");
+    seller.call("starling.api.load", inactive.replace("false", "true")).join();
+    assertThat(seller.call("starling.api.get", "retired").join().value())
+        .asString()
+        .doesNotContain("inactive");
+    seller.call("starling.api.delete", "retired").join();
   }
 
   @Test
