@@ -31,8 +31,7 @@ final class SessionEnds {
       case SessionEnd.Aborted aborted ->
           new AbortException(aborted.reason().text(), aborted.message());
       case SessionEnd.ClosedByRouter closed ->
-          new ConnectionException(
-              "the router closed the session: " + closed.reason() + " " + closed.message());
+          ConnectionException.closedByRouter(closed.reason().text(), closed.message());
       case SessionEnd.Left ignored -> new ConnectionException("the client left the realm");
       case SessionEnd.TransportLost lost ->
           new ConnectionException(

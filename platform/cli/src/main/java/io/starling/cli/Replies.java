@@ -3,6 +3,7 @@ package io.starling.cli;
 import io.starling.client.ConnectionException;
 import io.starling.client.WampException;
 import io.starling.documents.json.Json;
+import io.starling.wamp.message.WampUris;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats results and errors as JSON lines. */
 public final class Replies {
-  private static final String CONNECTION_FAILED = "wamp.error.network_failure";
 
   private Replies() {}
 
@@ -34,7 +34,7 @@ public final class Replies {
   public static CommandFailure failure(Throwable cause) {
     return switch (cause) {
       case WampException error -> failure(error, Optional.empty());
-      case ConnectionException lost -> connectionFailure(String.valueOf(lost.getMessage()));
+      case ConnectionException lost -> failure(errorOf(lost), String.valueOf(lost.getMessage()));
       case RuntimeException bug -> throw bug;
       default -> throw new IllegalStateException(cause);
     };
@@ -47,9 +47,15 @@ public final class Replies {
     return new CommandFailure(payload(first, error.args(), error.kwargs()));
   }
 
-  /** Returns a failure that reports a network error. */
-  static CommandFailure connectionFailure(String text) {
-    return new CommandFailure(payload(Map.of("error", CONNECTION_FAILED), List.of(text), Map.of()));
+  static CommandFailure failure(String error, String text) {
+    return new CommandFailure(payload(Map.of("error", error), List.of(text), Map.of()));
+  }
+
+  /** To a script, a node that stops is the same as one that fails. */
+  private static String errorOf(ConnectionException lost) {
+    return lost.closeReason()
+        .filter(reason -> !reason.equals(WampUris.SYSTEM_SHUTDOWN.text()))
+        .orElse(WampUris.NETWORK_FAILURE.text());
   }
 
   /** Returns a payload as a JSON line that starts with the entries of {@code first}. */

@@ -5,6 +5,8 @@ import io.starling.client.SessionInfo;
 import io.starling.client.SessionListener;
 import io.starling.client.Subscription;
 import io.starling.documents.json.Json;
+import io.starling.wamp.uri.Uri;
+import io.starling.wamp.uri.UriRule;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -117,13 +119,18 @@ public final class Serving implements SessionListener, Executor {
 
   @Override
   public void subscriptionEnded(Subscription subscription, String reason) {
-    end.completeExceptionally(
-        Replies.connectionFailure("the router ended the subscription: " + reason));
+    endedByRouter("subscription", reason, "wamp.error.unsubscribed");
   }
 
   @Override
   public void registrationEnded(Registration registration, String reason) {
+    endedByRouter("registration", reason, "wamp.error.unregistered");
+  }
+
+  /** The reason of a revocation is either a URI or a sentence. */
+  private void endedByRouter(String what, String reason, String fallback) {
+    String error = Uri.of(reason).isValid(UriRule.LOOSE) ? reason : fallback;
     end.completeExceptionally(
-        Replies.connectionFailure("the router ended the registration: " + reason));
+        Replies.failure(error, "the router ended the " + what + ": " + reason));
   }
 }
