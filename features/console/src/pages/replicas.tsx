@@ -60,7 +60,7 @@ const nodeColumns = (isCurrent: boolean): Column<DataHolder>[] => [
 const SUBJECTS: Column<DataSubject>[] = [
   { title: 'Data', cell: ({ subject }) => subject },
   { title: 'Realm', cell: ({ realm }) => realm },
-  { title: 'Items', isNumber: true, isMinor: true, cell: ({ items }) => count(items) },
+  { title: 'Size', isNumber: true, isMinor: true, cell: ({ items, unit }) => `${count(items)} ${unit}` },
   { title: 'Reachable replicas', isNumber: true, cell: ({ replicas, copies }) => `${replicas} of ${copies}` },
   { title: 'State', cell: stateOf },
 ]

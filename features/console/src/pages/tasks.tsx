@@ -25,7 +25,7 @@ export function Tasks({ realm }: { realm: string }) {
   return (
     <>
       <Heading text="Tasks" about="Stored calls, which outlive their caller, their worker and their node.">
-        {!!totals.value?.value.length && <Hold realm={realm} verb="Hold" />}
+        {totals.value?.value.some((row) => !row.all_held) && <Hold realm={realm} verb="Hold" />}
         {hasHolds && <Hold realm={realm} verb="Release" />}
       </Heading>
       <Of loaded={totals}>
@@ -191,9 +191,10 @@ function Procedures({ realm, totals }: RealmTotals) {
         {
           title: 'Execution',
           isTight: true,
-          cell: ({ procedure, state }) => (
-            <Hold realm={realm} procedure={procedure} verb={state === 'paused' ? 'Release' : 'Hold'} />
-          ),
+          cell: ({ procedure, state, all_held }) =>
+            !all_held && (
+              <Hold realm={realm} procedure={procedure} verb={state === 'paused' ? 'Release' : 'Hold'} />
+            ),
         },
       ]}
     />

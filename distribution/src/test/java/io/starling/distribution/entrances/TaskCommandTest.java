@@ -165,6 +165,27 @@ class TaskCommandTest extends TaskCluster {
   }
 
   @Test
+  void theStatusShowsAHoldOfTheWholeRealm() {
+    start("jobs.open.waits");
+    assertThat(run("task status shop --json")).contains("\"all_held\":false");
+
+    assertThat(run("task hold shop")).startsWith("0 ");
+    String held = run("task status shop --json");
+    assertThat(run("task release shop")).startsWith("0 ");
+
+    assertThat(held).contains("\"all_held\":true");
+  }
+
+  @Test
+  void theReplicasOfTasksAreCountedInLogEntries() {
+    start("jobs.open.logged");
+
+    assertThat(administrator.call("starling.data.status").join().value())
+        .asString()
+        .containsPattern("subject=task queue[^}]* unit=log entr");
+  }
+
+  @Test
   void aFilterThatHttpWouldIgnoreIsRefused() {
     HttpAdmin http =
         HttpAdmin.basic(a.node().listeners(), null, "bootstrap", a.node().bootstrapToken());

@@ -66,7 +66,7 @@ final class TaskAdministration {
       """
       TaskStatus {
         procedure: string, node: string, ...JobStatus, waiting: integer, running: integer,
-        failed: integer, canceled: integer, completed: integer
+        failed: integer, canceled: integer, completed: integer, all_held: boolean
       }
       """;
 
@@ -145,6 +145,7 @@ final class TaskAdministration {
       Map<String, @Nullable Object> row = new LinkedHashMap<>();
       ((Map<?, ?>) reported).forEach((name, value) -> row.put((String) name, value));
       JobStatus.complete(row, "waiting", lost);
+      row.put("all_held", storage.holds().holdsAll(realm));
       rows.add(row);
     }
     return rows;

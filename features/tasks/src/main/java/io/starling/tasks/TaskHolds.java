@@ -66,6 +66,10 @@ final class TaskHolds {
     return ids.contains(ALL) || ids.contains(procedure.text());
   }
 
+  boolean holdsAll(Uri realm) {
+    return of(realm).contains(ALL);
+  }
+
   /** Adds a warning to a call for each hold in its realm. */
   void warnOfHolds(AdminCall call) {
     for (String id : of(call.realm().uri())) {

@@ -35,6 +35,14 @@ public record Subject(Uri realm, String kind, String name) {
     return webhook == null ? kind + " " + name : webhook.toString();
   }
 
+  /** Returns the noun for a number of its stored items. One task has many log entries. */
+  public String itemNoun(long items) {
+    if (kind.equals("task")) {
+      return items == 1 ? "log entry" : "log entries";
+    }
+    return items == 1 ? "item" : "items";
+  }
+
   /** Formats it as {@code consumer billing in com.shop}. */
   @Override
   public String toString() {

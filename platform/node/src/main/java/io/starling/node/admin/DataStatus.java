@@ -23,7 +23,8 @@ record DataStatus(String node, Supplier<Set<String>> members, DataSurvey data) {
       DataStatus {
         nodes: DataHolder {name: string, self: boolean, safe_to_stop: boolean, risks: string[]}[],
         subjects: DataSubject {realm: string, subject: string, copies: integer, replicas: integer,
-          items: integer, under_replicated: integer, unreachable: integer, uncertain: boolean}[]
+          items: integer, unit: string, under_replicated: integer, unreachable: integer,
+          uncertain: boolean}[]
       }
       """;
 
@@ -109,6 +110,7 @@ record DataStatus(String node, Supplier<Set<String>> members, DataSurvey data) {
     view.put("copies", row.copies());
     view.put("replicas", fewest);
     view.put("items", row.items());
+    view.put("unit", row.subject().itemNoun(row.items()));
     view.put("under_replicated", underReplicated);
     view.put("unreachable", row.unreachable());
     view.put("uncertain", row.isUncertain());

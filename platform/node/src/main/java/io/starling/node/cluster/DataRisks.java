@@ -54,6 +54,6 @@ public final class DataRisks {
   }
 
   private static String items(Risk risk) {
-    return risk.items() + (risk.items() == 1 ? " item" : " items");
+    return risk.items() + " " + risk.subject().itemNoun(risk.items());
   }
 }
