@@ -38,6 +38,7 @@ const TOLD = [
   'skipped',
   'waits',
   'last_error',
+  'last_error_at',
 ]
 
 /** A retry schedule is a list or an object, and is edited as the string that the node also accepts. */
@@ -79,6 +80,9 @@ const deadLettersOf = (realm: string, consumer: string) =>
 const behind = ({ behind_since }: ConsumerView) => (behind_since ? when(Date.parse(behind_since)) : '–')
 
 export const nextAttempt = ({ next_attempt }: ConsumerView) => (next_attempt ? instant(next_attempt) : '–')
+
+export const lastError = ({ last_error, last_error_at }: ConsumerView) =>
+  last_error && last_error_at ? `${when(Date.parse(last_error_at))}: ${last_error}` : last_error
 
 /** Ends the delay of a consumer's failed events, if it has any. */
 function RetryNow({ realm, of }: { realm: string; of: ConsumerView }) {
@@ -204,7 +208,7 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
                 ['Skipped by receiver lists', count(value.skipped)],
                 ['Node', plain(value.node)],
                 ['Created by', value.created_by],
-                ['Last error', value.last_error ?? undefined],
+                ['Last error', lastError(value) ?? undefined],
               ]}
             />
             <Section title="Settings">

@@ -11,8 +11,15 @@ import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
 import { go, to } from '../route'
-import { count, moment, when } from '../text'
-import { backlogColumns, ConsumerProblem, ConsumerState, DeadLetterCount, nextAttempt } from './consumers'
+import { count, moment } from '../text'
+import {
+  backlogColumns,
+  ConsumerProblem,
+  ConsumerState,
+  DeadLetterCount,
+  lastError,
+  nextAttempt,
+} from './consumers'
 import { MATCHES, resource } from './grants'
 
 /** A webhook is a consumer and a connector with the same `name`. Its own name is `webhook`. */
@@ -20,6 +27,8 @@ interface Webhook extends ConsumerView {
   webhook: string
   url: string
   isConnectorPaused: boolean
+  /** Whether deliveries are signed with more than one key. */
+  isRotating: boolean
 }
 
 async function webhooksOf(realm: string, search = WEBHOOK_PREFIX): Promise<Webhook[]> {
@@ -33,7 +42,7 @@ async function webhooksOf(realm: string, search = WEBHOOK_PREFIX): Promise<Webho
     if (!connector) {
       return []
     }
-    const { base_url } = connector
+    const { base_url, procedures } = connector
     const isConnectorPaused = statuses.some(({ name, paused }) => name === consumer.name && paused)
     return {
       ...consumer,
@@ -41,15 +50,20 @@ async function webhooksOf(realm: string, search = WEBHOOK_PREFIX): Promise<Webho
       url: typeof base_url === 'string' ? base_url : `secret:${(base_url as { secret: string }).secret}`,
       paused: consumer.paused || isConnectorPaused,
       isConnectorPaused,
+      isRotating: (procedures[0]?.webhook?.keys.length ?? 0) > 1,
     }
   })
 }
 
-const lastError = ({ last_error, last_error_at }: Webhook) =>
-  last_error && last_error_at ? `${when(Date.parse(last_error_at))}: ${last_error}` : last_error
-
 const findWebhook = async (realm: string, name: string) =>
   (await webhooksOf(realm, WEBHOOK_PREFIX + name)).find(({ webhook }) => webhook === name)
+
+const NewKey = ({ name, keys: [newest] }: { name: string; keys: string[] }) =>
+  newest && (
+    <p class="note good" role="status">
+      Give the receiver of {name} this signing key: <code>{newest}</code>
+    </p>
+  )
 
 export function Webhooks({ realm }: { realm: string }) {
   const webhooks = useLoad(() => webhooksOf(realm), [realm], FRESH)
@@ -62,11 +76,7 @@ export function Webhooks({ realm }: { realm: string }) {
           {(close) => <Edit realm={realm} close={close} onDone={setAdded} />}
         </Opener>
       </Heading>
-      {added?.keys.map((key) => (
-        <p key={key} class="note good" role="status">
-          Give the receiver of {added.name} this signing key: <code>{key}</code>
-        </p>
-      ))}
+      {added && <NewKey name={added.name} keys={added.keys} />}
       <Of loaded={webhooks}>
         {(rows) => (
           <Table
@@ -114,9 +124,13 @@ export function WebhookPage({ realm, name }: { realm: string; name: string }) {
     LIVE,
   )
   const mayRead = useMay('webhook.attempts')
+  const [keys, setKeys] = useState<string[]>()
   return (
     <>
-      <Heading text={name}>{webhook.value && <Acts realm={realm} of={webhook.value} />}</Heading>
+      <Heading text={name}>
+        {webhook.value && <Acts realm={realm} of={webhook.value} onKeys={setKeys} />}
+      </Heading>
+      {keys && <NewKey name={name} keys={keys} />}
       <Of loaded={webhook}>
         {(value) => (
           <>
@@ -190,7 +204,7 @@ interface Action {
   of: Webhook
 }
 
-function Acts(action: Action) {
+function Acts({ onKeys, ...action }: Action & { onKeys: (keys?: string[]) => void }) {
   const { realm, of } = action
   return (
     <>
@@ -206,6 +220,31 @@ function Acts(action: Action) {
       <Opener label="Edit" does="webhook.add">
         {(close) => <Edit realm={realm} webhook={of} close={close} />}
       </Opener>
+      <Opener label="Rotate the key" does="webhook.rotate">
+        {(close) => (
+          <Change
+            title={`Add a signing key to “${of.webhook}”?`}
+            verb="Rotate"
+            difference={<p>Deliveries are signed with the old key too, until you finish the rotation.</p>}
+            apply={() => ask('webhook.rotate', [realm, of.webhook])}
+            onDone={onKeys}
+            close={close}
+          />
+        )}
+      </Opener>
+      {of.isRotating && (
+        <Act
+          label="Finish the rotation"
+          does="webhook.finish_rotation"
+          args={[realm, of.webhook]}
+          title={`Remove the old signing keys of “${of.webhook}”?`}
+          isDanger
+          before={{ 'signed with': 'all keys' }}
+          after={{ 'signed with': 'the newest key' }}
+        >
+          <p>A receiver that does not have the newest key will refuse the deliveries.</p>
+        </Act>
+      )}
       <PauseWebhook {...action} />
       <Act
         label="Delete"

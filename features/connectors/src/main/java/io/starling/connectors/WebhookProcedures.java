@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.webhook.*}. */
@@ -84,6 +85,17 @@ final class WebhookProcedures {
             .keywords(flag("force"))
             .tells("webhook.removed")
             .at("DELETE " + one),
+        ofRealm("webhook.rotate", call -> changeKeys(call, it -> it.addKey(null)), text("name"))
+            .returns("string[]")
+            .tells("webhook.rotated")
+            .at("POST " + one + "/keys"),
+        ofRealm(
+                "webhook.finish_rotation",
+                call -> changeKeys(call, WebhookEditor::removeOldKeys),
+                text("name"))
+            .returns("string[]")
+            .tells("webhook.rotation_finished")
+            .at("DELETE " + one + "/old_keys"),
         ofRealm("webhook.attempts", this::attempts, text("name"))
             .returns("WebhookAttempt[]")
             .showsPayloads()
@@ -128,6 +140,12 @@ final class WebhookProcedures {
   private static @Nullable Object remove(AdminCall call) {
     editor(call, call.text(0)).remove(Map.of("force", call.flagKeyword("force")));
     return null;
+  }
+
+  private static Object changeKeys(AdminCall call, Consumer<WebhookEditor> change) {
+    WebhookEditor editor = editor(call, call.text(0));
+    change.accept(editor);
+    return editor.keys();
   }
 
   private static WebhookEditor editor(AdminCall call, String name) {

@@ -221,6 +221,17 @@ class WebhookRepairTest {
   }
 
   @Test
+  void aProcedureRotatesTheSigningKey() {
+    Object old = ((List<?>) add("turned", "/turned").get("keys")).getFirst();
+
+    List<?> both = (List<?>) site.administer("webhook.rotate", "shop", "turned");
+
+    assertThat(both).hasSize(2).doesNotHaveDuplicates().last().isEqualTo(old);
+    assertThat(site.administer("webhook.finish_rotation", "shop", "turned"))
+        .isEqualTo(both.subList(0, 1));
+  }
+
+  @Test
   void aRecreatedWebhookInheritsNoAttempts() {
     add("again", "/again");
     site.administer("webhook.test", "shop", "again");
