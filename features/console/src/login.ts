@@ -14,7 +14,8 @@ const base64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().e
 export async function logIn(user: string, secret: string, realm = ''): Promise<Login> {
   const authorization = user ? `Basic ${base64(`${user}:${secret}`)}` : `Bearer ${secret}`
   if (user === BOOTSTRAP) {
-    // The token is valid for one short session, so it is spent only when the administrator is added.
+    // The token is valid for one short session, so it is not remembered.
+    await request({ user, realm, authorization }, 'ping')
     return { user, realm, authorization }
   }
   const login = await identify({ user, realm, authorization })

@@ -6,9 +6,9 @@ import { Text } from '../parts/fields'
 import { Failure, Heading } from '../parts/page'
 
 const STALE =
-  "the token is wrong, or has changed: each token is valid once. Read the current one from the file bootstrap-token in the node's data directory"
+  "the login has ended. Unless there is an administrator by now, the next token is in the file bootstrap-token in the node's data directory"
 
-/** Adds the first administrator, with a bootstrap token that has not been used yet. */
+/** Adds the first administrator, in the session that a bootstrap token has opened. */
 export function FirstPage({ login, onLogin }: { login: Login; onLogin: (login: Login) => void }) {
   const [username, setUsername] = useState('')
   const [password, setPassword] = useState('')
@@ -18,12 +18,12 @@ export function FirstPage({ login, onLogin }: { login: Login; onLogin: (login: L
   const [failure, setFailure] = useState<Refusal>()
   const [isBusy, setBusy] = useState(false)
 
-  // A refused name or password has spent the token, so its session must stay open for the next attempt.
-  const [spent, setSpent] = useState<Login>()
+  // The login has spent the token, so its session must stay open until the form is accepted.
+  const [session, setSession] = useState(login)
   useEffect(() => {
-    const timer = spent && setInterval(() => request(spent, 'ping').catch(() => setSpent(undefined)), 10_000)
+    const timer = setInterval(() => request(session, 'ping').catch(() => clearInterval(timer)), 10_000)
     return () => clearInterval(timer)
-  }, [spent])
+  }, [session])
 
   const add = async () => {
     if (username.includes(':')) {
@@ -32,12 +32,12 @@ export function FirstPage({ login, onLogin }: { login: Login; onLogin: (login: L
     if (password !== repeated) {
       throw new Refusal(400, 'invalid_argument', 'the two passwords differ')
     }
-    const bootstrap = token ? await logIn(BOOTSTRAP, token.trim()) : login
     try {
+      const bootstrap = token ? await logIn(BOOTSTRAP, token.trim()) : session
+      setSession(bootstrap)
       await request(bootstrap, 'user.add', [{ username, password, groups: ['administrators'] }])
     } catch (refused) {
       if (asRefusal(refused).status !== 401) {
-        setSpent(bootstrap)
         throw refused
       }
       setToken('')

@@ -8,6 +8,9 @@ import { Heading } from '../parts/page'
 import { currentLogin, findProviders, loginUrl, type Provider } from '../providers'
 import { sentence } from '../text'
 
+const WRONG_TOKEN =
+  'The token is wrong. It changes with each login, and is deleted once there is an administrator.'
+
 export function LoginPage({
   reason,
   onLogin,
@@ -36,7 +39,8 @@ export function LoginPage({
       }
     })
   }, [reason, onLogin])
-  const wrong = isByTicket ? 'The ticket is not valid.' : 'The user or the password is wrong.'
+  const wrongPassword = user === BOOTSTRAP ? WRONG_TOKEN : 'The user or the password is wrong.'
+  const wrong = isByTicket ? 'The ticket is not valid.' : wrongPassword
 
   const submit = async (event: Event) => {
     event.preventDefault()
