@@ -39,6 +39,9 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
   /** How many of the first lookups fail. */
   volatile int failingLookups;
 
+  /** Whether readers learn that they have read everything. In a cluster, that takes a while. */
+  volatile boolean catchesUp = true;
+
   void publish(Object argument, Map<String, ?> keywords) {
     publish(Payload.of(List.of(argument), keywords));
   }
@@ -158,7 +161,7 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
       if (isWanted) {
         reader.passed(Place.START.with(SEQUENCE, next));
       }
-      if (isWanted && next == events.size() && readings.contains(this)) {
+      if (isWanted && catchesUp && next == events.size() && readings.contains(this)) {
         reader.caughtUp();
       }
       if (isWanted && next < events.size() && readings.contains(this)) {

@@ -20,6 +20,11 @@ public record Backlog(long unread, long oldestUnreadMillis, long expiredOpen, lo
     return new Backlog(0, 0, expiredOpen, countedAhead);
   }
 
+  /** Returns the backlog after some of its unread events were read. */
+  public Backlog afterReading(long events) {
+    return new Backlog(Math.max(0, unread - events), oldestUnreadMillis, expiredOpen, countedAhead);
+  }
+
   public Backlog withCountedAhead(long events) {
     return new Backlog(unread, oldestUnreadMillis, expiredOpen, events);
   }

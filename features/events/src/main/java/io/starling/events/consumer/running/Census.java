@@ -32,11 +32,16 @@ final class Census {
   /**
    * The consumer at one moment.
    *
+   * @param open how many events are read but not processed, including those in memory
    * @param letters null without a dead-letter topic
    * @param lettersVersion changes when there may be new dead letters
    */
   record Input(
-      Definition definition, Reader reader, @Nullable Letters letters, long lettersVersion) {}
+      Definition definition,
+      Reader reader,
+      long open,
+      @Nullable Letters letters,
+      long lettersVersion) {}
 
   /**
    * A count of the consumer's topic.
@@ -64,6 +69,9 @@ final class Census {
   private long oldestMillis;
   private boolean isComplete;
   private long lastUnread;
+
+  /** {@link Reader#taken} when {@link #lastUnread} was counted. */
+  private long lastTaken;
 
   private long lettersVersion = -1;
   private int stepsToLetterScan;
@@ -118,7 +126,9 @@ final class Census {
     countedTo = scan.progress().read();
     isComplete = scan.isComplete();
     long unread = Math.max(0, counted - (reader.taken() - start.taken()));
-    lastUnread = isComplete ? unread : Math.max(lastUnread, unread);
+    long stillUnread = lastUnread - Math.max(0, reader.taken() - lastTaken);
+    lastUnread = isComplete ? unread : Math.max(stillUnread, unread);
+    lastTaken = reader.taken();
   }
 
   /** Makes the next {@link #countLetters} search for new dead letters. */

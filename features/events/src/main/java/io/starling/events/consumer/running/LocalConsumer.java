@@ -69,6 +69,9 @@ public final class LocalConsumer {
   private State state = State.NEW;
   private Backlog backlog = Backlog.NONE;
 
+  /** The number of open events when the backlog was counted. */
+  private long openAtCount;
+
   LocalConsumer(DurableConsumer stored, String node) {
     this.stored = stored;
     this.node = node;
@@ -128,7 +131,7 @@ public final class LocalConsumer {
       done = said.initialProgress();
       retryRequest = 0;
       merged.clear();
-      continueFrom(State.NEW, Backlog.NONE);
+      continueFrom(State.NEW, Backlog.NONE, 0);
     }
     Report latest = stored.latest();
     for (Report report : stored.reports().values()) {
@@ -136,7 +139,7 @@ public final class LocalConsumer {
       if (report.made() == made && !isOwnEcho && merged.add(report)) {
         done = done == null ? report.acknowledged() : done.merged(report.acknowledged());
         if (report.equals(latest)) {
-          continueFrom(report.state(), report.backlog());
+          continueFrom(report.state(), report.backlog(), report.acknowledged().open().size());
         }
       }
     }
@@ -167,9 +170,10 @@ public final class LocalConsumer {
     }
   }
 
-  private void continueFrom(State savedState, Backlog savedBacklog) {
+  private void continueFrom(State savedState, Backlog savedBacklog, long savedOpen) {
     state = savedState;
     backlog = savedBacklog;
+    openAtCount = savedOpen;
     shared.countedAhead.set(savedBacklog.countedAhead());
   }
 
@@ -222,7 +226,12 @@ public final class LocalConsumer {
     Dispatch present = dispatch;
     Dispatch.Checkpoint now = checkpoint();
     Letters current = lettersAt(now);
-    Backlog known = present != null && present.isCaughtUp() ? backlog.withoutUnread() : backlog;
+    // Events that have become open since the count would otherwise be pending twice.
+    long opened = Math.max(0, openIn(now) - openAtCount);
+    Backlog known =
+        present != null && present.isCaughtUp()
+            ? backlog.withoutUnread()
+            : backlog.afterReading(opened);
     return now.done() == null
         ? null
         : new Report(
@@ -236,6 +245,11 @@ public final class LocalConsumer {
             now.state(),
             known.withCountedAhead(shared.countedAhead.get()),
             retryRequest);
+  }
+
+  private static long openIn(Dispatch.Checkpoint checkpoint) {
+    Acknowledged progress = checkpoint.done();
+    return progress == null ? 0 : progress.open().size();
   }
 
   /** Returns the nodes whose reports this node's report supersedes. */
@@ -258,8 +272,9 @@ public final class LocalConsumer {
         || (present != null && !present.definition().equals(said))) {
       return null;
     }
+    long open = openIn(checkpoint()); // Before the reader, so that no event is counted twice.
     Reader reader = present == null ? Reader.idle(done) : present.reader();
-    return new Census.Input(said, reader, letters, epoch + shared.deadLetters.get());
+    return new Census.Input(said, reader, open, letters, epoch + shared.deadLetters.get());
   }
 
   /** Records a count, and returns the number of newly found lost events. */
@@ -269,6 +284,7 @@ public final class LocalConsumer {
       return 0;
     }
     backlog = found;
+    openAtCount = input.open();
     if (now.reader().isFinished()) {
       shared.countedAhead.set(0);
     }

@@ -47,7 +47,8 @@ public record Snapshot(
     Acknowledged done = consumer.processed(definition);
     Letters letters = consumer.letters(definition);
     Census census = new Census(source);
-    Census.Input input = new Census.Input(definition, Reader.idle(done), letters, 0);
+    long open = done == null ? 0 : done.open().size();
+    Census.Input input = new Census.Input(definition, Reader.idle(done), open, letters, 0);
     Census.Count count = census.count(input);
     Census.LetterCount found = census.countLetters(input);
     Snapshot saved = saved(consumer, definition);

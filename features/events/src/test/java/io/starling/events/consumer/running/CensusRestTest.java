@@ -24,7 +24,7 @@ class CensusRestTest {
   private long now;
 
   private static Census.Input input(Place position, Letters letters) {
-    return new Census.Input(null, Reader.idle(Acknowledged.upTo(position)), letters, 0);
+    return new Census.Input(null, Reader.idle(Acknowledged.upTo(position)), 0, letters, 0);
   }
 
   private int countsIn(int seconds, int nodes) {
