@@ -1081,6 +1081,7 @@ export type ErrorBody = {
 }
 
 export type EventPage = {
+  earlier?: string | null
   events: StoredEvent[]
   missed: number
   more: boolean
