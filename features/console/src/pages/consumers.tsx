@@ -4,7 +4,7 @@ import { find, present } from '../few'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { ConsumerView } from '../model'
 import { Act, Change, changed, Opener, only, Pause } from '../parts/change'
-import { Choice, Text } from '../parts/fields'
+import { Choice, Text, useDraft } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Count, Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
 import type { Column } from '../parts/table'
@@ -297,9 +297,9 @@ const OPTIONS = [
     label: 'Key',
     hint: 'Events with the same value, such as {{event.kwargs.customer}}, keep their order.',
   },
-  { key: 'window', label: 'Events in flight', isNumber: true },
+  { key: 'window', label: 'Events in flight' },
   { key: 'timeout', label: 'Call timeout', hint: 'Such as 30s.' },
-  { key: 'attempts', label: 'Attempts', isNumber: true },
+  { key: 'attempts', label: 'Attempts' },
   { key: 'backoff', label: 'Delays between attempts', hint: 'Such as 1s, 1m, 1h.' },
   { key: 'delay', label: 'Delay of each event', hint: 'Such as 10m.' },
   { key: 'not_before', label: 'Not before', hint: 'A time in the event, such as {{event.kwargs.due}}.' },
@@ -310,11 +310,7 @@ const OPTIONS = [
 /** Adds a consumer, or edits one, which goes on where it is. */
 function Edit({ realm, consumer, close }: Dialog & { consumer?: ConsumerView }) {
   const [before] = useState<Record<string, unknown>>(consumer ? settingsOf(consumer) : {})
-  const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', ...before })
-  const field = (key: string, isNumber = false) => ({
-    value: String(after[key] ?? ''),
-    onInput: (text: string) => setAfter({ ...after, [key]: (isNumber && Number(text)) || text || null }),
-  })
+  const [after, field] = useDraft({ match: 'exact', ...before })
   const changes = { ...changed(before, after), name: after.name }
   return (
     <Change
@@ -332,8 +328,8 @@ function Edit({ realm, consumer, close }: Dialog & { consumer?: ConsumerView }) 
       {!consumer && <Text label="Start" hint={STARTS} placeholder="now" {...field('start')} isOptional />}
       <details>
         <summary>Order, time and failures</summary>
-        {OPTIONS.map(({ key, isNumber, ...texts }) => (
-          <Text key={key} {...texts} {...field(key, isNumber)} isOptional />
+        {OPTIONS.map(({ key, ...texts }) => (
+          <Text key={key} {...texts} {...field(key)} isOptional />
         ))}
       </details>
     </Change>

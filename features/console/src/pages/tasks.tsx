@@ -6,14 +6,14 @@ import { Act, Change, Opener } from '../parts/change'
 import { Choice, Text, Time } from '../parts/fields'
 import { usePause } from '../parts/list'
 import { Count, Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
-import { Pager, usePages } from '../parts/pager'
+import { PagedTable, Pager, usePages } from '../parts/pager'
 import { PayloadViewer, Preview } from '../parts/payload'
 import { Table } from '../parts/table'
 import { conditionsOf, type TaskFilter, TaskRepair } from '../parts/task-repair'
 import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
 import { go, showing, to, useNoted } from '../route'
-import { capital, count, counted, instant, when } from '../text'
+import { capital, counted, instant, when } from '../text'
 
 const STATES = ['waiting', 'running', 'completed', 'failed', 'canceled'] as const
 const ROWS = 50
@@ -387,7 +387,7 @@ function Payloads({
   )
 }
 
-/** Shows the newest items. Each reload reads only the pages after the previous one. */
+/** Shows all items. Each reload reads only the pages after the previous one. */
 function Output({ realm, task }: { realm: string; task: Task }) {
   const known = useRef({ items: [] as Payload[], after: '' })
   const loaded = useLoad(async () => {
@@ -402,14 +402,13 @@ function Output({ realm, task }: { realm: string; task: Task }) {
     return items
   }, [task.output_count, task.attempt, task.updated])
   return (
-    <Section
-      title="Output"
-      about={task.output_count > ROWS ? `The last ${ROWS} of ${count(task.output_count)} items.` : ''}
-    >
+    <Section title="Output" about="Newest first.">
       <Of loaded={loaded}>
         {(items) => (
-          <Table
-            rows={[...items.entries()].slice(-ROWS)}
+          <PagedTable
+            name="output"
+            size={ROWS}
+            rows={[...items.entries()].toReversed()}
             keyOf={([index]) => index}
             detail={([, item]) => <PayloadViewer of={item} />}
             columns={[
