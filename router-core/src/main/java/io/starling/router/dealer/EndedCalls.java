@@ -7,6 +7,7 @@ import io.starling.router.loop.Loop;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.CallTimes.Outcome;
 import io.starling.router.port.Principal;
+import io.starling.router.realm.ReservedUris;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.uri.Uri;
@@ -74,7 +75,11 @@ final class EndedCalls {
   private void add(PendingCall call, Outcome outcome) {
     long time = Math.max(0, loop.now() - call.begun);
     long ofCallee = Math.clamp(call.ofCallee, 0, time);
-    times.add(outcome, ofCallee, time - ofCallee);
+    // Many built-in procedures wait on purpose, such as a trace or the wait for a task.
+    boolean isBuiltIn = call.callee == null && ReservedUris.contain(call.procedure);
+    if (!isBuiltIn) {
+      times.add(outcome, ofCallee, time - ofCallee);
+    }
     if (call.callee != null) {
       addToCaller(call, outcome, time);
     } else {
@@ -83,7 +88,7 @@ final class EndedCalls {
     if (measured.isSelected(call.procedure)) {
       addToProcedure(call, outcome, time);
     }
-    if (loop.slowCalls().isSlow(time)) {
+    if (loop.slowCalls().isSlow(time) && !(isBuiltIn && call.progressed)) {
       tell(call, time, ofCallee);
     }
   }

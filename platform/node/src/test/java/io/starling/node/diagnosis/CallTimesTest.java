@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
@@ -16,6 +17,7 @@ import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,18 @@ class CallTimesTest {
             "starling_call_seconds_count{outcome=\"error\",part=\"router\",realm=\"com.shop\"} 1",
             "starling_call_errors_total{error=\"wamp.error.no_such_procedure\"} 1.0",
             "starling_call_errors_total{error=\"others\"} 1.0");
+  }
+
+  @Test
+  void aTraceIsNeitherLatencyNorASlowCall() {
+    CallRequest trace = CallRequest.to("starling.trace").withKwargs(Map.of("seconds", 1));
+
+    node.administrator().call(trace.withProgress(part -> {})).join();
+
+    assertThat(HttpAdmin.basic(node.node().listeners(), null, "", "").get("/metrics").body())
+        .doesNotContainPattern("starling_call_seconds_count\\{.*} [1-9]");
+    assertThat(told.list)
+        .noneMatch(line -> line.getKeyValuePairs().toString().contains("\"starling.trace\""));
   }
 
   @Test
