@@ -92,7 +92,8 @@ export function TryIt({ realm }: { realm: string }) {
   )
 }
 
-function Call({ realm, user, groups }: Actor) {
+function Call(actor: Actor) {
+  const { realm, user, groups } = actor
   const [procedure, setProcedure] = useNoted('procedure')
   const procedures = useSuggestions<SessionRoute>('registration.list', realm, procedure, ({ uri }) => uri)
   const settled = usePause(procedure)
@@ -104,6 +105,7 @@ function Call({ realm, user, groups }: Actor) {
   const [fields, read] = useArguments(description)
   return (
     <Request
+      actor={actor}
       verb="Send the call"
       send={() => call('try.call', [realm, procedure], { user, ...groupsKeyword(groups), ...read() })}
       why={showing(to('why', 'may'), { realm, user, groups, uri: procedure })}
@@ -127,13 +129,15 @@ function Call({ realm, user, groups }: Actor) {
   )
 }
 
-function Publish({ realm, user, groups }: Actor) {
+function Publish(actor: Actor) {
+  const { realm, user, groups } = actor
   const [topic, setTopic] = useNoted('topic')
   const [retain, setRetain] = useNotedFlag('retain')
   const topics = useSuggestions<SessionRoute>('subscription.list', realm, topic, ({ uri }) => uri)
   const [fields, read] = useArguments()
   return (
     <Request
+      actor={actor}
       verb="Send the event"
       send={() => call('try.publish', [realm, topic], { user, ...groupsKeyword(groups), retain, ...read() })}
       why={showing(to('why', 'may'), { realm, user, groups, action: 'event', uri: topic, to: user })}
@@ -154,35 +158,42 @@ function Publish({ realm, user, groups }: Actor) {
   )
 }
 
-/** A form that sends one request and shows its outcome. `why` is the page that explains a refusal. */
+/**
+ * A form that sends one request, and shows its outcome while the actor stays the same. `why` is the page
+ * that explains a refusal.
+ */
 function Request({
+  actor,
   verb,
   send,
   why,
   result,
   children,
 }: {
+  actor: Actor
   verb: string
   send: () => Promise<Outcome>
   why: string
   result: (outcome: Outcome) => ComponentChildren
   children: ComponentChildren
 }) {
+  const sender = JSON.stringify(actor)
   const [state, setState] = useState<{
+    sender?: string
     isBusy?: boolean
     outcome?: Outcome
     millis?: number
     failure?: Refusal
   }>({})
-  const { isBusy, outcome, millis = 0, failure } = state
+  const { isBusy, outcome, millis = 0, failure }: typeof state = state.sender === sender ? state : {}
   const submit = async (event: Event) => {
     event.preventDefault()
-    setState({ isBusy: true })
+    setState({ sender, isBusy: true })
     const start = performance.now()
     try {
-      setState({ outcome: await send(), millis: performance.now() - start })
+      setState({ sender, outcome: await send(), millis: performance.now() - start })
     } catch (refused) {
-      setState({ failure: asRefusal(refused) })
+      setState({ sender, failure: asRefusal(refused) })
     }
   }
   return (
