@@ -16,6 +16,7 @@ export interface Recording {
   lines: string[]
   /** How many have come, with those that are forgotten. */
   total: number
+  /** The nodes that do not answer at the moment, or the warnings of the final result. */
   remarks: string[]
   /** The final result, once it has ended. */
   result?: unknown
@@ -42,15 +43,18 @@ export function useRecording(wanted: Wanted | undefined): [Recording, stop: () =
     running.current = stop
     let now = EMPTY
     let isWanted = true
+    const silent = new Map<string, string>()
     show(now)
     const timer = setInterval(() => show(now), FRAME)
     follow(wanted, stop.signal, (texts) => {
       if (texts.length || now.state !== 'running') {
+        const messages = texts.filter((text) => !noteNode(text, silent))
         now = {
           ...now,
           state: 'running',
-          lines: latest(now.lines.concat(texts)),
-          total: now.total + texts.length,
+          lines: latest(now.lines.concat(messages)),
+          total: now.total + messages.length,
+          remarks: [...silent.values()],
         }
       }
     })
@@ -71,6 +75,17 @@ export function useRecording(wanted: Wanted | undefined): [Recording, stop: () =
     }
   }, [wanted])
   return [shown, () => running.current?.abort()]
+}
+
+/** Returns whether a line is about a node instead of a message, and then updates the warnings by node. */
+function noteNode(line: string, silent: Map<string, string>): boolean {
+  const { unreachable, node, text } = JSON.parse(line.includes('"unreachable"') ? line : '{}')
+  if (unreachable) {
+    silent.set(node, text)
+  } else if (unreachable === false) {
+    silent.delete(node)
+  }
+  return unreachable !== undefined
 }
 
 function latest(lines: string[]): string[] {

@@ -177,7 +177,11 @@ const columns = (hasRealm: boolean): Column<Exchange>[] => [
   {
     title: 'Outcome',
     cell: ({ first, call, answer, reply }) =>
-      call && !answer && !reply ? <Tag state="waiting" /> : <Outcome of={answer ?? reply ?? first} />,
+      call && !call.text && !answer && !reply ? (
+        <Tag state="waiting" />
+      ) : (
+        <Outcome of={answer ?? reply ?? first} />
+      ),
   },
   {
     title: 'Duration',

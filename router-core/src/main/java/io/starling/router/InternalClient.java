@@ -6,6 +6,7 @@ import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.loop.Loop;
+import io.starling.router.loop.Observers;
 import io.starling.router.meta.Refusal;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallRequest;
@@ -13,6 +14,7 @@ import io.starling.router.port.ClusterNames;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.IngressWait;
 import io.starling.router.port.Limits;
+import io.starling.router.port.Passage;
 import io.starling.router.port.TaskCall;
 import io.starling.router.port.Validator;
 import io.starling.router.session.LocalRealm;
@@ -45,11 +47,16 @@ public final class InternalClient {
   private final List<RouterLoop> loops;
   private final Function<Uri, @Nullable Realm> realms;
   private final Validator validator;
+  private final Observers observers;
   private final AtomicInteger nextCaller = new AtomicInteger();
   private final AtomicLong intakes = new AtomicLong();
 
   InternalClient(
-      List<RouterLoop> loops, Function<Uri, @Nullable Realm> realms, Validator validator) {
+      List<RouterLoop> loops,
+      Function<Uri, @Nullable Realm> realms,
+      Validator validator,
+      Observers observers) {
+    this.observers = observers;
     this.loops = loops;
     this.realms = realms;
     this.validator = validator;
@@ -208,6 +215,24 @@ public final class InternalClient {
         realm,
         local -> then.accept(local.broker().historyRevision(match, topic)),
         () -> then.accept(OptionalLong.empty()));
+  }
+
+  /** Returns whether any realm is traced, so that {@link #trace} is worth calling. */
+  public boolean isTracing() {
+    return observers.hasAny();
+  }
+
+  /**
+   * Reports to any traces what a feature has done with a message, outside the loops.
+   *
+   * @param passages is called only if the realm is traced. The payloads must be on the heap
+   */
+  public void trace(Uri realm, Supplier<List<Passage>> passages) {
+    if (observers.covers(realm)) {
+      Loop loop = loop(realm.hashCode()).state();
+      List<Passage> all = passages.get();
+      Loop.postFromOutside(loop, () -> all.forEach(loop::tell), 0);
+    }
   }
 
   private void inRealm(int lane, Uri realm, Consumer<LocalRealm> work, Runnable ifMissing) {

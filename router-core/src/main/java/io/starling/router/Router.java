@@ -171,7 +171,7 @@ public final class Router {
     this.memory = new RoutingMemory(routing, loopCount);
     this.remoteRoutes =
         node.addPoolWithinTotal("remote_routes", Math.max(node.heap() / 2, 2 * routing.size()));
-    this.client = new InternalClient(loops, realms::get, validator);
+    this.client = new InternalClient(loops, realms::get, validator, observers);
     for (int i = 0; i < loopCount; i++) {
       loops.add(new RouterLoop(this, i, limits, ports, randomness, now));
     }

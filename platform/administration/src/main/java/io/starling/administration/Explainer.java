@@ -22,12 +22,12 @@ public interface Explainer {
   /**
    * What a feature's queue does with an event for one of a subscriber's clients.
    *
-   * @param user whose permissions apply at delivery
+   * @param user whose permissions apply at delivery; null if the check covers them
    * @param session the open session that gets its events only through this queue, or 0
    * @param check holds if the queue takes the event
    * @param arrival the verb for the verdict if it does, such as "is queued for"
    */
-  record Queue(String user, long session, Check check, String arrival) {}
+  record Queue(@Nullable String user, long session, Check check, String arrival) {}
 
   /** A callee of the registration that a call matches. */
   record Callee(long session, Map<?, ?> labels) {}

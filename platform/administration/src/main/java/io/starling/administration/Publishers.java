@@ -8,9 +8,9 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills in the publisher of traced events that other nodes deliver. Those nodes do not know the
- * publisher, but the publisher's node reports each event that it forwards. An event waits one
- * polling round for that report.
+ * Fills in the publisher of traced events that were stored, or that other nodes deliver. Only the
+ * publisher's node knows the publisher, and reports it with each PUBLISH and each forwarded event.
+ * An event waits one polling round for that report.
  *
  * <p>Threads: belongs to one trace.
  */
@@ -25,8 +25,10 @@ final class Publishers {
   List<Map<String, @Nullable Object>> name(List<Map<String, @Nullable Object>> messages) {
     for (Map<String, @Nullable Object> message : messages) {
       Object publication = message.get("publication");
-      // Other outcomes show only that a receiver is traced, not the publisher.
-      if ("forwarded".equals(message.get("outcome")) && publication != null) {
+      // Other lines show only that a receiver is traced, not the publisher.
+      if (publication != null
+          && ("PUBLISH".equals(message.get("type"))
+              || "forwarded".equals(message.get("outcome")))) {
         known.putLast(publication, message.get("from"));
         if (known.size() > KNOWN_MAX) {
           known.pollFirstEntry();

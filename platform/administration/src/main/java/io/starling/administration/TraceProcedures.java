@@ -65,7 +65,7 @@ final class TraceProcedures {
         ...Passage {...Loss?, time: integer, node: string | null, realm: string, type: string,
           uri: string | null, from: string | null, to: string, outcome?: string, error?: string,
           step?: string, publication?: integer, request?: integer, ...Payload}?,
-        time: integer, node: string | null, left_out?: integer
+        time: integer, node: string | null, left_out?: integer, unreachable?: boolean
       }
       """;
 
@@ -188,16 +188,19 @@ final class TraceProcedures {
     CountDownLatch end = sessions.computeIfAbsent(caller.session(), _ -> new CountDownLatch(1));
     Publishers publishers = new Publishers();
     TracedLosses ofFeatures = new TracedLosses(durableLosses, wanted);
+    SilentNodes silent = new SilentNodes();
     List<Object> all = new ArrayList<>();
     boolean goesOn = true;
     for (long turn = 0; goesOn && turn <= turns; turn++) {
-      List<Map<String, @Nullable Object>> passages = publishers.name(passages(call, wanted));
+      Answers answers = ask(call, PASSAGES, wanted);
+      List<Map<String, @Nullable Object>> passages = publishers.name(passages(answers, wanted));
       passages.addAll(ofFeatures.poll());
       if (turn == turns) {
         passages.addAll(publishers.name(List.of())); // Flush: no later round can name them.
       }
       checkPermissions(call); // After the fetch, so nothing newer than a revocation is shown.
       if (caller.takesProgress()) {
+        passages.addAll(silent.changes(answers.silent));
         goesOn = tell(caller, passages);
       } else if (memory.tryResize(memory.bytes() + size(passages))) {
         all.addAll(passages);
@@ -281,9 +284,10 @@ final class TraceProcedures {
   }
 
   /** Returns the messages since the last poll, and a count of those that each node skipped. */
-  private List<Map<String, @Nullable Object>> passages(AdminCall call, Map<String, Object> wanted) {
+  private List<Map<String, @Nullable Object>> passages(
+      Answers answers, Map<String, Object> wanted) {
     List<Map<String, @Nullable Object>> passages = new ArrayList<>();
-    for (Part part : ask(call, PASSAGES, wanted)) {
+    for (Part part : answers.parts) {
       passages.addAll(named(part.node, (List<?>) part.values.getFirst()));
       if (part.values.getLast() instanceof Number leftOut && leftOut.longValue() > 0) {
         Map<String, @Nullable Object> remark = new LinkedHashMap<>();
@@ -328,7 +332,7 @@ final class TraceProcedures {
   private Object latest(AdminCall call, Uri remembered, List<DurableLoss> stored) {
     String realm = realm(call);
     Stream<Map<String, @Nullable Object>> recent =
-        ask(call, remembered, Map.of()).stream()
+        ask(call, remembered, Map.of()).parts.stream()
             .flatMap(part -> named(part.node, part.values).stream());
     return Stream.concat(recent, stored.stream().map(DurableLoss::view))
         .filter(loss -> realm == null || realm.equals(loss.get("realm")))
@@ -341,17 +345,23 @@ final class TraceProcedures {
   /** One node's response. */
   private record Part(String node, List<?> values) {}
 
+  /** The responses of all nodes, and the names of the nodes that gave none. */
+  private record Answers(List<Part> parts, List<String> silent) {}
+
   /** Queries all nodes, and adds a warning for each one that does not answer. */
-  private List<Part> ask(AdminCall call, Uri procedure, Map<String, Object> kwargs) {
+  private Answers ask(AdminCall call, Uri procedure, Map<String, Object> kwargs) {
     CallOutcome outcome = meta.call(masterRealm, procedure, List.of(), kwargs);
-    if (outcome.kwargs().get("unreachable") instanceof List<?> silent) {
-      call.remark(
-          silent.stream().map(name -> name + " does not answer, so it is not included").toList());
-    }
+    List<String> silent =
+        outcome.kwargs().get("unreachable") instanceof List<?> names
+            ? names.stream().map(String::valueOf).toList()
+            : List.of();
+    call.remark(silent.stream().map(SilentNodes::warning).toList());
     return switch (outcome) {
       case CallOutcome.Result result ->
-          ((List<?>) Objects.requireNonNull(result.args().getFirst()))
-              .stream().map(part -> part((List<?>) part)).toList();
+          new Answers(
+              ((List<?>) Objects.requireNonNull(result.args().getFirst()))
+                  .stream().map(part -> part((List<?>) part)).toList(),
+              silent);
       case CallOutcome.Failure failure -> throw AdminException.of(failure);
     };
   }

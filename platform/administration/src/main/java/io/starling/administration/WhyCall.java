@@ -5,6 +5,7 @@ import io.starling.administration.Explainer.Targets;
 import io.starling.administration.WhyEvidence.Ending;
 import io.starling.router.port.Fate;
 import io.starling.router.port.Rejection;
+import io.starling.security.model.Permission;
 import io.starling.wamp.message.MessageType;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -12,10 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds the callee that would receive a call, or the reason why there is none. */
-record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report) {
+record WhyCall(Uri procedure, WhyAccess access, WhyEvidence evidence, WhyReport report) {
 
   /** A callee's open calls are mentioned when the oldest has reached this age. */
   private static final Duration OVERDUE = Duration.ofSeconds(2);
@@ -24,6 +26,7 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
 
   /** Adds the checks to the report, and returns a description of the receiver. */
   String findReceiver(Explainer features, String caller, Set<String> groups) {
+    Uri realm = access.realm().uri();
     Map<?, ?> route = evidence.route(procedure);
     if (route.get("callees") instanceof List<?> callees) {
       String policy = String.valueOf(route.get("invoke"));
@@ -103,12 +106,29 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
 
   private Check missingCallee() {
     String missing = report.notFound(Fate.NO_SUCH_PROCEDURE.text());
-    return evidence
-        .ended(MessageType.REGISTER, procedure)
-        .findFirst()
+    Optional<Ending> last = evidence.ended(MessageType.REGISTER, procedure).findFirst();
+    Optional<Ending> cause = last.filter(this::stillExplains);
+    if (cause.isEmpty()) {
+      last.filter(ending -> evidence.isConnected(Long.toString(ending.session())))
+          .ifPresent(this::noteRevocation);
+    }
+    return cause
         .map(ending -> Check.fails("registration", missing + "; " + text(ending), ending.cause()))
         .or(() -> evidence.unsupportedRegistration(procedure).map(it -> unsupported(missing, it)))
         .orElse(Check.fails("registration", missing, Fate.NO_SUCH_PROCEDURE));
+  }
+
+  /** A client that has returned since a registration ended could have registered again. */
+  private boolean stillExplains(Ending ending) {
+    return ending.cause() == Fate.REVOKED
+        ? ending.isStillRefused(access, Permission.REGISTER, procedure)
+        : !evidence.isConnected(ending.authid());
+  }
+
+  /** Few clients register again by themselves when their permission returns. */
+  private void noteRevocation(Ending ending) {
+    String remedy = "make session " + ending.session() + " register again";
+    report.note(Check.fails("callee", text(ending) + ", and is still connected", remedy));
   }
 
   private static Check unsupported(String missing, Map<?, ?> refusal) {

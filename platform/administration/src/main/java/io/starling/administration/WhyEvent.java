@@ -24,6 +24,26 @@ import java.util.Optional;
 record WhyEvent(
     Uri topic, String subscriber, WhyAccess access, WhyEvidence evidence, WhyReport report) {
 
+  /** One subscription of a session, as its node has described it. */
+  private record Subscribed(
+      String text, boolean matches, boolean isWithheld, boolean isLiveMap, boolean hasPosition) {
+
+    static List<Subscribed> allOf(Map<?, ?> session) {
+      return ((List<?>) Objects.requireNonNull(session.get("subscriptions")))
+          .stream().map(row -> of((List<?>) row)).toList();
+    }
+
+    private static Subscribed of(List<?> row) {
+      String text = row.get(0) + " (" + row.get(1) + ")";
+      return new Subscribed(text, flag(row, 2), flag(row, 3), flag(row, 4), flag(row, 5));
+    }
+
+    /** An older node sends shorter rows. */
+    private static boolean flag(List<?> row, int index) {
+      return index < row.size() && Boolean.TRUE.equals(row.get(index));
+    }
+  }
+
   /**
    * Adds the checks to the report, and returns the end of the verdict for an event that arrives.
    *
@@ -46,15 +66,20 @@ record WhyEvent(
       explainLostPermission(String.valueOf(((Map<?, ?>) sessions.getFirst()).get("authid")));
       features.onMissingSubscription(realm().uri(), topic, subscriber).forEach(report::require);
     }
-    List<Fate> fates = sessions.stream().map(each -> check((Map<?, ?>) each, receivers)).toList();
+    boolean isRetained = Boolean.TRUE.equals(options.get("retain"));
+    List<Fate> fates =
+        sessions.stream().map(each -> check((Map<?, ?>) each, receivers, isRetained)).toList();
     int served = (int) fates.stream().filter(Fate.DELIVERED::equals).count();
     Optional<Fate> dropped = fates.stream().filter(it -> it != Fate.NO_SUBSCRIPTION).findFirst();
     String arrival = "reaches " + subscriber + (served > 1 ? ", in " + served + " sessions" : "");
     queues.forEach(queue -> report.note(queue.check()));
     Optional<Queue> taking = queues.stream().filter(queue -> queue.check().holds()).findFirst();
     if (served == 0 && taking.isPresent()) {
-      report.require(access.login(taking.get().user()));
-      checkPermission(taking.get().user());
+      String user = taking.get().user();
+      if (user != null) {
+        report.require(access.login(user));
+        checkPermission(user);
+      }
       arrival = taking.get().arrival() + " " + subscriber;
     } else if (dropped.isEmpty() && !queues.isEmpty()) {
       report.concludeWith(queues.getFirst().check());
@@ -136,8 +161,7 @@ record WhyEvent(
   }
 
   private static boolean isSubscribed(Object session) {
-    return ((Map<?, ?>) session).get("subscriptions") instanceof List<?> all
-        && all.stream().anyMatch(each -> Boolean.TRUE.equals(((List<?>) each).get(2)));
+    return Subscribed.allOf((Map<?, ?>) session).stream().anyMatch(Subscribed::matches);
   }
 
   /** These checks come before the sessions' subscriptions, so the first advice is the right one. */
@@ -146,6 +170,10 @@ record WhyEvent(
         .ended(MessageType.SUBSCRIBE, topic)
         .filter(ending -> ending.isOf(subscriber))
         .findFirst()
+        .filter(
+            ending ->
+                evidence.isConnected(Long.toString(ending.session()))
+                    || ending.isStillRefused(access, Permission.SUBSCRIBE, topic))
         .map(
             ending ->
                 Check.fails(
@@ -169,7 +197,7 @@ record WhyEvent(
   }
 
   /** Returns what would happen to the event for one session. */
-  private Fate check(Map<?, ?> session, Receivers receivers) {
+  private Fate check(Map<?, ?> session, Receivers receivers, boolean isRetained) {
     Object clientId = session.get("client_id");
     String name =
         "session "
@@ -178,15 +206,17 @@ record WhyEvent(
     List<String> others = new ArrayList<>();
     String matching = null;
     String filtered = null;
-    for (Object each : (List<?>) Objects.requireNonNull(session.get("subscriptions"))) {
-      List<?> subscription = (List<?>) each;
-      String text = subscription.get(0) + " (" + subscription.get(1) + ")";
-      if (!Boolean.TRUE.equals(subscription.get(2))) {
-        others.add(text);
-      } else if (subscription.size() > 3 && Boolean.TRUE.equals(subscription.get(3))) {
-        filtered = text;
+    boolean waitsForClient = false;
+    for (Subscribed each : Subscribed.allOf(session)) {
+      if (!each.matches) {
+        others.add(each.text);
+      } else if (each.isLiveMap && !isRetained) {
+        others.add("a live map of " + each.text + " that needs the PUBLISH option `retain`");
+      } else if (each.isWithheld) {
+        filtered = each.text;
       } else {
-        matching = text;
+        matching = each.text;
+        waitsForClient |= each.isLiveMap || each.hasPosition;
       }
     }
     if (matching == null && filtered != null) {
@@ -207,7 +237,7 @@ record WhyEvent(
             : List.of())) {
       return misses("lists", name + " is excluded by the PUBLISH options", Fate.NOT_LISTED);
     }
-    return Boolean.TRUE.equals(session.get("is_slow"))
+    return !waitsForClient && Boolean.TRUE.equals(session.get("is_slow"))
         ? misses("queue", "too many messages are queued for " + name, Fate.SLOW_READER)
         : Fate.DELIVERED;
   }
@@ -226,6 +256,9 @@ record WhyEvent(
         && sessions.stream()
             .map(session -> (Map<?, ?>) session)
             .filter(session -> !session.containsKey("client_id")) // MQTT delivers own messages.
+            .filter(
+                session ->
+                    Subscribed.allOf(session).stream().anyMatch(it -> it.matches && !it.isLiveMap))
             .anyMatch(session -> publisher.equals(session.get("authid")));
   }
 

@@ -32,6 +32,12 @@ final class WhyEvidence {
     boolean isOf(String userOrSession) {
       return userOrSession.equals(authid) || userOrSession.equals(Long.toString(session));
     }
+
+    /** Returns whether its user is known to lack a permission now. */
+    boolean isStillRefused(WhyAccess access, String permission, Uri uri) {
+      return access.realm().isSecurityEnabled()
+          && !access.permissions(authid, permission, uri).stream().allMatch(Check::holds);
+    }
   }
 
   private final MetaApi meta;
@@ -60,6 +66,14 @@ final class WhyEvidence {
   /** Returns the sessions of a user, with their subscriptions. */
   Map<?, ?> subscribers(Uri topic, String userOrSession) {
     return reported(ask(SUBSCRIBERS, topic.text(), userOrSession));
+  }
+
+  /** Returns whether a user or session id has an open session. */
+  boolean isConnected(String userOrSession) {
+    return ((Map<?, ?>) ask(SUBSCRIBERS, realm.text(), userOrSession).args().getFirst())
+                .get("sessions")
+            instanceof List<?> all
+        && !all.isEmpty();
   }
 
   /** Returns the other realms that a user has joined; empty if the caller may not know them. */

@@ -56,7 +56,7 @@ record WhyProcedures(
     new ExternalUsers(meta).groupsFor(call, caller).forEach(groups::addAll);
     features.get().onCall(call.realm().uri(), procedure, caller).forEach(report::require);
     String receiver =
-        new WhyCall(call.realm().uri(), procedure, evidence(call, report), report)
+        new WhyCall(procedure, access(call.realm()), evidence(call, report), report)
             .findReceiver(features.get(), caller, groups);
     String subject = "a call of " + procedure + " by " + caller;
     return report.view(subject, "goes to " + receiver, "fails");

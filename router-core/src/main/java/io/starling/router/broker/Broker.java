@@ -188,8 +188,8 @@ public final class Broker implements MetaEvents {
 
   /**
    * Describes up to {@value Subscriptions#TOLD_MAX} subscriptions of a session. Each row has the
-   * topic or pattern, its match policy, whether it matches {@code topic}, and whether the grants
-   * withhold {@code topic}.
+   * topic or pattern, its match policy, whether it matches {@code topic}, whether the grants
+   * withhold {@code topic}, whether it is a live map, and whether it has a position.
    */
   public List<List<Object>> subscriptions(Subscriber subscriber, Uri topic) {
     return subscriptions.of(subscriber, topic);

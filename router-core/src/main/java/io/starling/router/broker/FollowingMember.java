@@ -14,6 +14,7 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.EventReceivers;
+import io.starling.router.port.Fate;
 import io.starling.router.port.PageGate;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Event;
@@ -21,6 +22,7 @@ import io.starling.wamp.message.EventDetails;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SubscribeOptions;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
 
@@ -41,6 +43,7 @@ final class FollowingMember extends Follower {
   private final Subscriptions subscriptions;
   private final Peer peer;
   private final Loop loop;
+  private final Uri realm;
   private final boolean isHandedOver;
   private long delay = DELAY_NANOS_MIN;
   private Gap gap;
@@ -74,6 +77,7 @@ final class FollowingMember extends Follower {
     this.subscriptions = subscriptions;
     this.peer = membership.subscriber.peer;
     this.loop = peer.loop();
+    this.realm = rules.settings().uri();
   }
 
   /** Returns a position from which a resuming client misses no event or gap notice. */
@@ -189,6 +193,9 @@ final class FollowingMember extends Follower {
 
   @Override
   protected void take(NextEvent next) {
+    if (loop.isObserved(realm)) {
+      loop.tell(next.placed.event().passage(realm, peer.party(), fateOf(next.placed)));
+    }
     if (mayReceive(next.placed)) {
       Gap due = gap.reaching(next.placed.unixMillis());
       Broadcast message = next.message(membership.members.id, membership.members.match, due);
@@ -202,6 +209,18 @@ final class FollowingMember extends Follower {
     } else if (isAllowed && !next.placed.event().isAddressedTo(peer.id(), peer.principal())) {
       peer.link().skippedEvent(next.placed.event().topic());
     }
+  }
+
+  private Fate fateOf(PlacedEvent placed) {
+    if (mayReceive(placed)) {
+      return Fate.DELIVERED;
+    }
+    if (!isAllowed) {
+      return Fate.NOT_AUTHORIZED;
+    }
+    return placed.event().isAddressedTo(peer.id(), peer.principal())
+        ? Fate.PUBLISHER_EXCLUDED
+        : Fate.NOT_LISTED;
   }
 
   @Override

@@ -299,7 +299,9 @@ final class Follows {
               subscriber.hasLeft() ? null : subscriptions.admit(subscriber, request);
           if (membership != null) {
             reader.begins(place);
-            membership.follow(new InsideFollower(tail, match, topic, place, loop, reader, ended));
+            membership.follow(
+                new InsideFollower(
+                    tail, match, topic, place, loop, rules.settings().uri(), reader, ended));
           }
         },
         refusal -> otherwise.accept(refusal.text(), start));

@@ -152,7 +152,7 @@ final class Publications implements MetaEvents {
                 })
             : null;
     if (name != null && first != null && id != publication.id()) {
-      tell(publisher, request, Fate.REPEATED);
+      tell(publisher, request, 0, Fate.REPEATED);
       restoreValue(publication, options, name, first);
       if (confirmation != null) {
         writes.confirm(request.topic(), options, true, confirmation);
@@ -168,11 +168,7 @@ final class Publications implements MetaEvents {
     }
     count(publication);
     if (loop.isObserved(rules.settings().uri())) {
-      boolean isWatched = options.retain() && retained.isWatched(request.topic());
-      tell(
-          publisher,
-          request,
-          isWatched || isHeard(request.topic()) ? Fate.RECEIVED : Fate.NO_SUBSCRIPTION);
+      tell(publisher, request, id, hasReceiver(request) ? Fate.RECEIVED : Fate.NO_SUBSCRIPTION);
     }
     slowed.published(publisher);
     try {
@@ -266,7 +262,14 @@ final class Publications implements MetaEvents {
     }
   }
 
-  private void tell(Peer publisher, Publish request, Fate fate) {
+  private boolean hasReceiver(Publish request) {
+    Uri topic = request.topic();
+    return isHeard(topic)
+        || outlet.wants(topic)
+        || (request.options().retain() && retained.isWatched(topic));
+  }
+
+  private void tell(Peer publisher, Publish request, long id, Fate fate) {
     loop.tell(
         new Passage(
             rules.settings().uri(),
@@ -274,7 +277,9 @@ final class Publications implements MetaEvents {
             request,
             publisher.party(),
             Party.ROUTER,
-            fate));
+            fate,
+            "",
+            id));
   }
 
   private void count(Publication publication) {

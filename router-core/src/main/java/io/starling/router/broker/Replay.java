@@ -43,6 +43,7 @@ final class Replay {
 
   final Membership membership;
   private final Peer peer;
+  private final Uri realm;
   private final RetainedEvents retained;
   private final Predicate<KeptEvent> isForPeer;
   private final Queue<Due> live = new ArrayDeque<>();
@@ -57,6 +58,7 @@ final class Replay {
   Replay(Membership membership, RetainedEvents retained, Rules rules) {
     this.membership = membership;
     this.peer = membership.subscriber.peer;
+    this.realm = rules.settings().uri();
     this.retained = retained;
     this.isForPeer =
         event ->
@@ -123,6 +125,7 @@ final class Replay {
         sent++;
         KeptEvent event = found.getFirst();
         Event due = event.retained(membership.members.id, membership.members.match);
+        membership.subscriber.traceRetained(realm, event.topic(), due);
         boolean countsDown =
             peer.link().replaysAll() && event.attributes().containsKey(Told.RETAINED_TTL);
         return new Due(countsDown ? withLifetimeLeft(due, event) : due, event.bytes());

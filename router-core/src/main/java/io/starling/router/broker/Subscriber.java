@@ -1,8 +1,12 @@
 package io.starling.router.broker;
 
 import io.starling.router.loop.LongMap;
+import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
+import io.starling.router.port.Fate;
 import io.starling.router.port.LimitExceeded;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Resource;
 import io.starling.router.port.Told;
 import io.starling.wamp.message.Event;
@@ -43,6 +47,14 @@ public final class Subscriber {
     Uri told = event.details().topic();
     Members.Membership membership = membership(event.subscription());
     return told != null || membership == null ? told : membership.members.uri;
+  }
+
+  /** Reports to any traces that a retained event, or its removal, was sent. */
+  void traceRetained(Uri realm, Uri topic, Event event) {
+    Loop loop = peer.loop();
+    if (loop.isObserved(realm)) {
+      loop.tell(new Passage(realm, topic, event, Party.UNKNOWN, peer.party(), Fate.DELIVERED));
+    }
   }
 
   /** Records that the client's connection cannot carry an event. */

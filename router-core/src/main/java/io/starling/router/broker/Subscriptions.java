@@ -6,6 +6,7 @@ import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.memory.RetainedEvents;
+import io.starling.router.memory.TopicMatch;
 import io.starling.router.meta.Ending;
 import io.starling.router.meta.MemberNotices;
 import io.starling.router.meta.MetaEvents;
@@ -83,7 +84,7 @@ final class Subscriptions {
     this.rules = rules;
     this.topics = topics;
     this.retained = retained;
-    this.watchers = new Watchers(loop, retained);
+    this.watchers = new Watchers(loop, rules.settings().uri(), retained);
     this.members = members;
     this.crowds = crowds;
     this.notices = new MemberNotices(events, MemberNotices.Kind.SUBSCRIPTION);
@@ -375,17 +376,23 @@ final class Subscriptions {
     for (int i = 0; i < matches.size(); i++) {
       delivering.add(matches.get(i).id());
     }
+    Predicate<Membership> isMatching =
+        it ->
+            it.watcher == null
+                ? delivering.contains(it.members.shared().id)
+                : TopicMatch.matches(it.members.match, it.members.uri, topic);
     return subscriber.memberships().stream()
-        .sorted(
-            Comparator.comparing((Membership it) -> !delivering.contains(it.members.shared().id)))
+        .sorted(Comparator.comparing(isMatching.negate()::test))
         .limit(TOLD_MAX)
         .map(
             it ->
                 List.<Object>of(
                     it.members.uri.text(),
                     it.members.match.wireName(),
-                    delivering.contains(it.members.shared().id),
-                    it.withholds(topic, rules)))
+                    isMatching.test(it),
+                    it.withholds(topic, rules),
+                    it.watcher != null,
+                    it.follower() != null))
         .toList();
   }
 

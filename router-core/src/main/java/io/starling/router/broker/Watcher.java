@@ -165,6 +165,7 @@ final class Watcher extends Timer {
         && peer.link().isAttached()
         && !peer.link().isAbove(queueLimit)) {
       peer.send(message);
+      membership.subscriber.traceRetained(watchers.realm, topic, message.event());
     } else if (!unsent.contains(topic)) {
       postpone(topic);
     }
@@ -254,7 +255,9 @@ final class Watcher extends Timer {
   /** Returns the approximate size of the message. */
   private long send(Uri topic, @Nullable Value value) {
     KeptEvent event = value == null ? null : value.event();
-    peer.send(message(topic, event));
+    Event message = message(topic, event);
+    peer.send(message);
+    membership.subscriber.traceRetained(watchers.realm, topic, message);
     return event == null ? bytes(topic) : event.bytes();
   }
 

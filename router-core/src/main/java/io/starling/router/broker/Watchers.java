@@ -8,6 +8,7 @@ import io.starling.router.loop.Timer;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedView;
+import io.starling.router.port.Fate;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
@@ -32,6 +33,7 @@ final class Watchers extends Timer implements RetainedView.Listener {
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final Loop loop;
+  final Uri realm;
   private final RetainedEvents retained;
   private final Matches<Members> matches = new Matches<>();
 
@@ -46,8 +48,9 @@ final class Watchers extends Timer implements RetainedView.Listener {
   private boolean isTurnPosted;
   private boolean isComplete;
 
-  Watchers(Loop loop, RetainedEvents retained) {
+  Watchers(Loop loop, Uri realm, RetainedEvents retained) {
     this.loop = loop;
+    this.realm = realm;
     this.retained = retained;
   }
 
@@ -148,7 +151,26 @@ final class Watchers extends Timer implements RetainedView.Listener {
     for (int i = 0; i < matches.size(); i++) {
       deliver(topic, step, matches.get(i), i < copiesAtOnce);
     }
+    if (loop.isObserved(realm)) {
+      traceExclusions(step);
+    }
     matches.clear();
+  }
+
+  /** Reports the matching watchers that may not see a topic's new event. */
+  private void traceExclusions(RetainedView.Step step) {
+    for (KeptEvent event : step.after()) {
+      if (step.before().stream().anyMatch(old -> old.id() == event.id())) {
+        continue;
+      }
+      for (int i = 0; i < matches.size(); i++) {
+        Members group = matches.get(i);
+        IntStream.range(0, group.size())
+            .mapToObj(member -> group.get(member).peer)
+            .filter(peer -> !event.isAddressedTo(peer.id(), peer.principal()))
+            .forEach(peer -> loop.tell(event.passage(realm, peer.party(), Fate.NOT_LISTED)));
+      }
+    }
   }
 
   private static long largestOf(List<KeptEvent> events, Uri topic) {

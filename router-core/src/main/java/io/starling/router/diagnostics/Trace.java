@@ -126,7 +126,7 @@ final class Trace extends Timer implements Observer {
     Payload payload = passage.message().payload();
     long size = ValueSize.of(payload);
     Uri uri = passage.uri();
-    if (size > PAYLOAD_MAX || (uri != null && ReservedUris.contain(uri))) {
+    if (size > PAYLOAD_MAX || passage.isWithheld() || (uri != null && ReservedUris.contain(uri))) {
       line.put("bytes", size);
     } else {
       Payload kept = payload.onHeap();

@@ -9,6 +9,7 @@ import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Invocation;
 import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Result;
 import io.starling.wamp.message.Yield;
 import io.starling.wamp.uri.MatchPolicy;
@@ -44,7 +45,10 @@ final class Views {
       view.put("outcome", fate.label());
     }
     switch (passage.message()) {
-      case Event event -> view.put("publication", event.publication());
+      case Event event when event.publication() != 0 ->
+          view.put("publication", event.publication());
+      case Publish _ when passage.publication() != 0 ->
+          view.put("publication", passage.publication());
       case Call call -> view.put("request", call.request());
       case Invocation invocation -> view.put("request", invocation.request());
       case Yield answer -> view.put("request", answer.request());

@@ -11,6 +11,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Feeds a durable topic to a reader inside the node.
@@ -23,6 +24,7 @@ public final class InsideFollower extends Follower {
   private static final long DELAY_NANOS_MAX = 16 * DELAY_NANOS_MIN;
 
   private final Loop loop;
+  private final Uri realm;
   private final EventReader reader;
   private final Consumer<Place> whenEnded;
   private List<PlacedEvent> events = new ArrayList<>();
@@ -41,10 +43,12 @@ public final class InsideFollower extends Follower {
       Uri uri,
       Place place,
       Loop loop,
+      Uri realm,
       EventReader reader,
       Consumer<Place> whenEnded) {
     super(tail, match, uri, place);
     this.loop = loop;
+    this.realm = realm;
     this.reader = reader;
     this.whenEnded = whenEnded;
   }
@@ -58,7 +62,16 @@ public final class InsideFollower extends Follower {
     List<PlacedEvent> taken = events;
     events = new ArrayList<>();
     Runnable next = () -> Loop.postFromOutside(loop, this::proceed, 0);
-    loop.post(loop, () -> reader.take(taken, next), 0); // Isolates the reader's exceptions.
+    loop.post(loop, () -> handOver(taken, next), 0); // Isolates the reader's exceptions.
+  }
+
+  private void handOver(List<PlacedEvent> taken, Runnable next) {
+    if (loop.isObserved(realm)) {
+      taken.stream()
+          .flatMap(placed -> Stream.ofNullable(reader.passage(placed.event())))
+          .forEach(loop::tell);
+    }
+    reader.take(taken, next);
   }
 
   private void readWhenOpen() {

@@ -29,7 +29,7 @@ public final class Observers {
   private final List<Loop> loops = new CopyOnWriteArrayList<>();
   private final List<Observer> ofAllRealms = new CopyOnWriteArrayList<>();
   private final Map<Uri, List<Observer>> byRealm = new ConcurrentHashMap<>();
-  private boolean hasAny;
+  private volatile boolean hasAny;
   private volatile Supplier<List<?>> refusedLogins = List::of;
   private volatile Reporter reporter = Reporter.NONE;
   private volatile OperatorEvents operatorEvents = OperatorEvents.NONE;
@@ -69,8 +69,13 @@ public final class Observers {
     }
   }
 
+  /** Returns whether any realm is observed. */
+  public boolean hasAny() {
+    return hasAny;
+  }
+
   /** Returns whether the messages of a realm are observed. */
-  boolean covers(Uri realm) {
+  public boolean covers(Uri realm) {
     return !ofAllRealms.isEmpty() || byRealm.containsKey(realm);
   }
 

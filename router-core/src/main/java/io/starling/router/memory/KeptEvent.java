@@ -3,7 +3,9 @@ package io.starling.router.memory;
 import io.starling.router.heap.HeapSize;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.NamedPublications.Name;
+import io.starling.router.port.Fate;
 import io.starling.router.port.NodeMessage.Published;
+import io.starling.router.port.Passage;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Retained;
 import io.starling.router.port.Told;
@@ -184,6 +186,11 @@ public record KeptEvent(
   /** Returns whether every session but the publisher's may receive it. */
   public boolean isUnrestricted() {
     return receivers.equals(Receivers.ALL);
+  }
+
+  /** Describes what happens to it at one receiver, for traces. */
+  public Passage passage(Uri realm, Passage.Party to, Fate fate) {
+    return Passage.ofStored(realm, topic, id, payload, to, fate);
   }
 
   /** Returns the event for a subscription, marked as retained. */

@@ -4,7 +4,10 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.ClusterNames;
+import io.starling.router.port.Fate;
 import io.starling.router.port.Origin;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Principal;
 import io.starling.router.port.ServiceCall;
 import io.starling.router.realm.AccessRequest;
@@ -29,6 +32,7 @@ final class ServiceRequest implements ServiceCall {
 
   private final Uri clusterName;
   private final Rules rules;
+  private final long requestId;
   private final Uri procedure;
   private final @Nullable TraceContext trace;
   private final Peer caller;
@@ -50,6 +54,7 @@ final class ServiceRequest implements ServiceCall {
       MetaCall.Answers answers) {
     this.clusterName = clusterName;
     this.rules = rules;
+    this.requestId = request.request();
     this.procedure = request.procedure();
     this.trace = TraceContext.of(request.options().attributes());
     this.caller = caller;
@@ -74,9 +79,18 @@ final class ServiceRequest implements ServiceCall {
 
   @Override
   public @Nullable Uri refusal(Action action, Uri uri) {
-    return rules.isValid(uri, MatchPolicy.EXACT)
-        ? rules.refusal(caller, action, uri, MatchPolicy.EXACT)
-        : WampUris.INVALID_URI;
+    if (!rules.isValid(uri, MatchPolicy.EXACT)) {
+      return WampUris.INVALID_URI;
+    }
+    Uri refusal = rules.refusal(caller, action, uri, MatchPolicy.EXACT);
+    if (refusal != null && caller.loop().isObserved(realm())) {
+      // The service's own error has the service's URI, which a trace of this URI does not match.
+      Call refused = new Call(requestId, options, uri, Payload.EMPTY);
+      caller
+          .loop()
+          .tell(new Passage(realm(), uri, refused, caller.party(), Party.ROUTER, Fate.of(refusal)));
+    }
+    return refusal;
   }
 
   @Override

@@ -15,6 +15,8 @@ public enum Fate {
   DELIVERED,
   /** It was sent to another node. */
   FORWARDED,
+  /** It was added to the queue of a receiver that has no connection, such as a consumer. */
+  QUEUED,
 
   NO_SUBSCRIPTION(
       "the topic has no subscribers",

@@ -2,7 +2,11 @@ package io.starling.router.port;
 
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Error;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.message.EventDetails;
+import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.Message;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Register;
 import io.starling.wamp.message.Subscribe;
@@ -18,14 +22,22 @@ import org.jspecify.annotations.Nullable;
  * @param message its payload is borrowed
  * @param to the intended receiver
  * @param detail a human-readable addition to the fate; may be empty
+ * @param publication the id of a PUBLISH or of a stored event; otherwise 0
  */
 public record Passage(
-    Uri realm, @Nullable Uri uri, Message message, Party from, Party to, Fate fate, String detail) {
+    Uri realm,
+    @Nullable Uri uri,
+    Message message,
+    Party from,
+    Party to,
+    Fate fate,
+    String detail,
+    long publication) {
 
   /**
-   * A sender or receiver: a session, another node, or the router itself.
+   * A sender or receiver: a session, another node, a queue, or the router itself.
    *
-   * @param node the name of another node; empty for this one
+   * @param node the name of another node or of a queue; otherwise empty
    * @param session 0 if unknown, or not a session
    * @param authid empty if unknown
    * @param address of the client; null if it has none, or is on another node
@@ -54,6 +66,16 @@ public record Passage(
       return new Party(node.name(), 0, "", null);
     }
 
+    /**
+     * Returns a receiver without a session.
+     *
+     * @param label such as {@code consumer billing}
+     * @param authid the realm's user for whom it receives; empty if there is none
+     */
+    public static Party ofQueue(String label, String authid) {
+      return new Party(label, 0, authid, null);
+    }
+
     @Override
     public String toString() {
       if (session != 0) {
@@ -67,6 +89,18 @@ public record Passage(
     }
   }
 
+  /** Creates a passage without a publication id. */
+  public Passage(
+      Uri realm,
+      @Nullable Uri uri,
+      Message message,
+      Party from,
+      Party to,
+      Fate fate,
+      String detail) {
+    this(realm, uri, message, from, to, fate, detail, 0);
+  }
+
   /** Creates a passage without a detail. */
   public Passage(Uri realm, @Nullable Uri uri, Message message, Party from, Party to, Fate fate) {
     this(realm, uri, message, from, to, fate, "");
@@ -75,6 +109,21 @@ public record Passage(
   /** A router error that replaces the expected message. */
   public Passage(Uri realm, @Nullable Uri uri, Error error, Party from, Party to) {
     this(realm, uri, error, from, to, Fate.of(error.error()), textOf(error));
+  }
+
+  /** Returns the passage of a stored event. A trace finds its publisher by the publication id. */
+  public static Passage ofStored(
+      Uri realm, Uri topic, long publication, Payload payload, Party to, Fate fate) {
+    Event event = new Event(Ids.MAX, publication, EventDetails.DEFAULT, payload);
+    return new Passage(realm, topic, event, Party.UNKNOWN, to, fate, "", publication);
+  }
+
+  /**
+   * Returns whether it is a stored event that its receiver does not get. A trace must not show its
+   * payload, or a subscription would be enough to read the events of other users.
+   */
+  public boolean isWithheld() {
+    return publication != 0 && message instanceof Event && fate.isLoss();
   }
 
   /** Returns the passage of a request that the router refuses. */

@@ -19,6 +19,7 @@ import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.message.Subscribe;
@@ -328,6 +329,19 @@ public final class SessionHandle {
   public void dropped(Uri uri, Message message, Fate fate) {
     session.missed(1);
     loop().lost(new Passage(realm(), uri, message, Party.UNKNOWN, session.party(), fate));
+  }
+
+  /** Returns whether the session's realm is traced. */
+  public boolean isTraced() {
+    return loop().isObserved(realm());
+  }
+
+  /** Reports to the traces that the adapter has sent an event from a queue of its own. */
+  public void traceDelivery(Uri topic, long publication, Payload payload) {
+    loop()
+        .tell(
+            Passage.ofStored(
+                realm(), topic, publication, payload, session.party(), Fate.DELIVERED));
   }
 
   private Loop loop() {

@@ -34,6 +34,11 @@ final class ConsumerDriver implements Driver {
     return "WAMP";
   }
 
+  @Override
+  public String subscriber(Inbox inbox) {
+    return inbox.name() + "_0";
+  }
+
   /** Returns a consumer that retries quickly, and gives up only if the inbox rejects messages. */
   static Map<String, Object> consumer(
       Inbox inbox, int subscription, String name, String procedure) {

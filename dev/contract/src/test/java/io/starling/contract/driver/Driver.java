@@ -100,6 +100,11 @@ public interface Driver extends AutoCloseable {
   /** Adds a receiver that is online, and puts what it gets into the inbox. */
   Receiver add(Tenant tenant, Inbox inbox) throws IOException;
 
+  /** Returns the name under which {@code starling why event} finds an inbox's receiver. */
+  default String subscriber(Inbox inbox) {
+    return inbox.user();
+  }
+
   /** Returns whether this machine has the programs that {@link #sender} needs. */
   default boolean canSend() {
     return true;

@@ -82,6 +82,10 @@ public class WampDriver implements Driver {
 
     void received(int subscription, Map<?, ?> details) {}
 
+    boolean isNotice(Map<?, ?> details) {
+      return false;
+    }
+
     @Override
     Wire connect() throws IOException {
       RawSocket socket = join(tenant, inbox.user(), format);
@@ -91,7 +95,7 @@ public class WampDriver implements Driver {
           socket.wire(),
           () -> {
             List<?> message = socket.receive();
-            if (message.getFirst().equals(EVENT)) {
+            if (message.getFirst().equals(EVENT) && !isNotice((Map<?, ?>) message.get(3))) {
               int subscription = subscriptions.get(message.get(1));
               received(subscription, (Map<?, ?>) message.get(3));
               inbox.accept(subscription, ((List<?>) message.get(4)).getFirst());

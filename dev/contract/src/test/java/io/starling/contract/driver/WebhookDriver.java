@@ -34,6 +34,11 @@ final class WebhookDriver implements Driver {
   }
 
   @Override
+  public String subscriber(Inbox inbox) {
+    return inbox.name();
+  }
+
+  @Override
   public Receiver add(Tenant tenant, Inbox inbox) {
     String name = inbox.name();
     String url = HttpService.start(tenant, inbox, WebhookDriver::argument);

@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
 import io.starling.events.EventStorage.Name;
 import io.starling.events.consumer.definition.ConsumerAccess;
@@ -70,6 +71,11 @@ public final class ConsumerFeature implements Feature {
   @Override
   public List<AdminProcedure> procedures() {
     return procedures.all();
+  }
+
+  @Override
+  public Explainer explainer() {
+    return new ConsumerExplainer(consumers);
   }
 
   @Override

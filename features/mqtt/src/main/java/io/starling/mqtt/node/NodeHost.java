@@ -22,6 +22,7 @@ import io.starling.router.port.Authorizer;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Passage;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RealmRights;
 import io.starling.router.port.SessionPeers;
@@ -41,6 +42,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.UUID;
@@ -48,6 +50,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The clocks, network and disk of a running node, for its session store. */
@@ -303,6 +306,17 @@ final class NodeHost implements Host {
   @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     SessionCounterpart.publishWill(this, services(), owner, will, () -> storeThread.execute(then));
+  }
+
+  @Override
+  public boolean isTracing() {
+    Router started = router;
+    return started != null && started.client().isTracing();
+  }
+
+  @Override
+  public void trace(Uri realm, Supplier<List<Passage>> passages) {
+    Objects.requireNonNull(router).client().trace(realm, passages);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.starling.mqtt.persistent.state.Mailbox;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.Passage;
 import io.starling.router.port.Principal;
 import io.starling.security.directory.NameHistory;
 import io.starling.security.directory.UserStatus;
@@ -14,7 +15,9 @@ import io.starling.store.log.Journal;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The services that the session store needs from its node. */
@@ -109,6 +112,12 @@ public interface Host extends Environment {
 
   /** Publishes a will. Runs {@code then} in a later turn, once the will has reached all nodes. */
   void publishWill(Owner owner, DelayedWill will, Runnable then);
+
+  /** Returns whether any realm is traced. */
+  boolean isTracing();
+
+  /** See {@link io.starling.router.InternalClient#trace}. */
+  void trace(Uri realm, Supplier<List<Passage>> passages);
 
   /**
    * Counts lost messages. Safe for all threads.

@@ -14,7 +14,7 @@ import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.persistent.state.VersionVector;
-import io.starling.wamp.message.Receivers;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
@@ -103,6 +103,7 @@ public final class Intake {
     long[] targets = admitted(realm, matching, publication.size());
     boolean isEarly = early.wants(publication);
     if (matching.length == 0 && !isEarly) {
+      trace(publication, targets);
       then.accept(Publication.Result.STORED);
     } else if (sender != null && sender.attachment().isClosed()) {
       then.accept(Publication.Result.UNAVAILABLE); // The client repeats it on its next connection.
@@ -127,7 +128,15 @@ public final class Intake {
       if (content != null && targets.length > 0) {
         replica.enqueue(realm, content, targets);
       }
+      trace(publication, targets);
       whenCommitted(isCommitted -> finish(publication, isCommitted, then));
+    }
+  }
+
+  private void trace(Publication publication, long[] targets) {
+    if (host.isTracing()) {
+      Uri realm = Uri.of(publication.realm());
+      host.trace(realm, new QueuePassages(replica.table(), realm, publication, targets)::all);
     }
   }
 
@@ -223,11 +232,10 @@ public final class Intake {
     return all.length > 1 ? Arrays.stream(all).sorted().distinct().toArray() : all;
   }
 
-  /** Any member can get a group's message, so a message with receiver lists is for no group. */
   private boolean isForGroup(Publication publication, long id) {
     Group group = Objects.requireNonNull(replica.table().group(id));
     return group.owner().incarnation() == publication.incarnation()
-        && publication.receivers().equals(Receivers.ALL)
+        && publication.isForGroups()
         && (publication.message().qos() > 0 || quotas.isRead(replica.table().mailbox(id)))
         && group.members().anyMatch(member -> mayRead(member, publication));
   }
@@ -240,9 +248,7 @@ public final class Intake {
     return owner.incarnation() == publication.incarnation()
         && publication.message().qos() > 0
         && !(subscription.options().noLocal() && isOwn(publication, id, session))
-        && publication
-            .receivers()
-            .include(session, Objects.requireNonNullElse(owner.user(), ""), owner.role())
+        && publication.isFor(record)
         && mayRead(mailbox, publication);
   }
 

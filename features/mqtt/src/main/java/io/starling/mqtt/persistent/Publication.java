@@ -2,7 +2,9 @@ package io.starling.mqtt.persistent;
 
 import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.persistent.state.Provenance;
+import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.wamp.message.Receivers;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,17 @@ public record Publication(
   /** Returns the metadata that is stored with the message. */
   public Provenance provenance() {
     return Provenance.of(id, receivers).followingEvents(followsEvents);
+  }
+
+  /** Any member can get a group's message, so a message with receiver lists is for no group. */
+  boolean isForGroups() {
+    return receivers.equals(Receivers.ALL);
+  }
+
+  /** Returns whether the receiver lists include a session. */
+  boolean isFor(SessionRecord session) {
+    String user = Objects.requireNonNullElse(session.owner().user(), "");
+    return receivers.include(session.routerSession(), user, session.owner().role());
   }
 
   /** Returns the message's size for quotas, in bytes. */

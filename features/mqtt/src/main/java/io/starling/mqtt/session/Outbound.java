@@ -157,6 +157,17 @@ final class Outbound {
     return true;
   }
 
+  /**
+   * Reports a sent message that the router has not seen to any traces.
+   *
+   * @param publication its id in the router, or 0
+   */
+  void trace(MqttMessage message, long publication) {
+    if (session.handle().isTraced()) {
+      session.handle().traceDelivery(message.topic().uri(), publication, new MqttPayload(message));
+    }
+  }
+
   /** Runs {@code release} in the store once the network has taken all messages so far. */
   void releaseWhenWritten(Runnable release) {
     leased().add(dequeued + (queue == null ? 0 : queue.size()), release);

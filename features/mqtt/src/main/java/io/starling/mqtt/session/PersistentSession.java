@@ -282,6 +282,8 @@ final class PersistentSession {
       skip(packetId, Loss.NOT_AUTHORIZED);
     } else if (!session.outbound().send(delivery, ticket, packet.ageMillis())) {
       skip(packetId, Loss.TOO_LARGE);
+    } else if (packet.isBacklog()) {
+      session.outbound().trace(content.message(), content.provenance().publication());
     }
     if (order != null) {
       order.sendDue();

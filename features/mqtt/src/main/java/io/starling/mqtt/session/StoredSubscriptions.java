@@ -312,7 +312,9 @@ final class StoredSubscriptions {
       Delivery delivery = Subscriptions.through(via.options(), message, false);
       Outbound.Ticket ticket =
           new Outbound.Ticket(0, false, settlement(steward, offer, PeerMessage.Verdict.DONE));
-      if (!session.outbound().send(delivery, ticket, offer.ageMillis())) {
+      if (session.outbound().send(delivery, ticket, offer.ageMillis())) {
+        session.outbound().trace(message, 0);
+      } else {
         settle(steward, offer, PeerMessage.Verdict.TOO_LARGE);
       }
     }

@@ -7,6 +7,7 @@ import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Passage;
 import io.starling.router.port.Principal;
 import io.starling.security.directory.NameHistory;
 import io.starling.store.disk.SimulatedDisk;
@@ -18,10 +19,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node that is alone, with a simulated disk and clock. Subclasses add a network. */
@@ -175,6 +178,16 @@ public class SimulatedHost implements Host {
   @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     throw new IllegalStateException("there is no router for a will");
+  }
+
+  @Override
+  public boolean isTracing() {
+    return false;
+  }
+
+  @Override
+  public void trace(Uri realm, Supplier<List<Passage>> passages) {
+    throw new AssertionError("nothing is traced");
   }
 
   @Override

@@ -13,6 +13,9 @@ final class Passages {
 
   /** Formats a message's type, URI, sender, receiver and outcome. */
   static String line(Map<?, ?> passage) {
+    if (passage.containsKey("unreachable")) {
+      return Instant.ofEpochMilli(number(passage.get("time"))) + " " + text(passage, "text");
+    }
     String begin = timeAndNode(passage);
     if (passage.containsKey("left_out")) {
       return begin + " " + passage.get("left_out") + " more messages";

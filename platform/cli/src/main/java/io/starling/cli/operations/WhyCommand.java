@@ -104,7 +104,8 @@ public final class WhyCommand {
               names = "--to",
               required = true,
               paramLabel = "USER|SESSION",
-              description = "The subscriber: a user, a session id, or an MQTT client id.")
+              description =
+                  "The subscriber: a user, a session id, an MQTT client id, or a consumer.")
           String subscriber,
       @Option(
               names = "--options",

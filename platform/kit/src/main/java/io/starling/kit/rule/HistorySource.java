@@ -9,7 +9,10 @@ import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.port.Fate;
 import io.starling.router.port.PageGate;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,9 +78,9 @@ final class HistorySource implements EventSource, EventReader {
     for (PlacedEvent placed : events) {
       KeptEvent event = placed.event();
       read = read.after(placed);
-      if (rule.mark().isIn(event.attributes().get(RealmMark.OPTION))) {
+      if (isEcho(event)) {
         skipped.merge(RuleLosses.ECHO, 1L, Long::sum);
-      } else if (!event.receivers().include(0, authid, rule.subject().kind())) {
+      } else if (!isListed(event)) {
         skipped.merge(rule.causes().receiverLists(), 1L, Long::sum);
       } else {
         countOnce(skipped);
@@ -88,6 +91,21 @@ final class HistorySource implements EventSource, EventReader {
     outbox.pass(read);
     buffer.whenRoom(proceed);
     wake.run();
+  }
+
+  private boolean isEcho(KeptEvent event) {
+    return rule.mark().isIn(event.attributes().get(RealmMark.OPTION));
+  }
+
+  private boolean isListed(KeptEvent event) {
+    return event.receivers().include(0, authid, rule.subject().kind());
+  }
+
+  @Override
+  public @Nullable Passage passage(KeptEvent event) {
+    Party receiver = Party.ofQueue(rule.subject().label(), authid);
+    Fate fate = isListed(event) ? Fate.QUEUED : Fate.NOT_LISTED;
+    return isEcho(event) ? null : event.passage(rule.realm(), receiver, fate);
   }
 
   /** Counts skipped events when the position passes them, because until then they can be reread. */

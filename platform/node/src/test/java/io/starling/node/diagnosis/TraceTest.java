@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
 import io.starling.client.PublishRequest;
+import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
@@ -210,6 +211,35 @@ class TraceTest {
               }
               return seen.stream().anyMatch(line -> line.containsKey("left_out"));
             });
+  }
+
+  @Test
+  void aRetainedEventIsTracedWhenItIsReplayed() {
+    PublishRequest price = PublishRequest.to("com.shop.price").withArgs(3).withRetain();
+    ann().publish(price.withAcknowledge()).join();
+    Queue<Map<?, ?>> seen = trace(one.administrator(), Map.of("user", "bob"));
+
+    one.join("com.shop", Authentication.wampCra("bob", "open sesame"))
+        .subscribe(SubscribeRequest.to("com.shop.price").withRetained(), event -> {})
+        .join();
+
+    await().until(() -> has(seen, "EVENT", "", "(bob)"));
+  }
+
+  @Test
+  void aRunningTraceSaysThatANodeStopsAndResumesAnswering() throws IOException {
+    Queue<Map<?, ?>> seen = trace(one.administrator(), Map.of("uri", "com.shop.*"));
+
+    other.close();
+
+    await().until(() -> !seen.isEmpty());
+    assertThat(seen.remove().toString())
+        .contains("node=b", "unreachable=true", "b does not answer");
+
+    other = TestNode.start(second, REALMS, TestNode.joining("b", one));
+
+    await().until(() -> !seen.isEmpty());
+    assertThat(seen.remove().toString()).contains("node=b", "unreachable=false");
   }
 
   @Test

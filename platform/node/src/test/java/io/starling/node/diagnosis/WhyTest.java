@@ -106,6 +106,44 @@ class WhyTest {
   }
 
   @Test
+  void aRevocationStopsBeingTheCauseWhenItIsRepaired() {
+    WampClient bob = one.join("com.shop", Authentication.wampCra("bob", "hush hush"));
+    Map<String, ?> grant =
+        Map.of(
+            "roles",
+            List.of("bob"),
+            "permissions",
+            List.of("wamp.register", "wamp.subscribe"),
+            "uri",
+            "com.shop.",
+            "match",
+            "prefix");
+    bob.register("com.shop.order", call -> 1).join();
+    bob.subscribe("com.shop.sold", event -> {}).join();
+    administrator.call("starling.grant.revoke", "com.shop", grant).join();
+    await().until(() -> verdictOnCall("com.shop.order", "ann").contains("lost the permission"));
+    await()
+        .until(() -> verdictOnEvent("com.shop.sold", "ann", "bob").contains("lost the permission"));
+
+    administrator.call("starling.grant.create", "com.shop", grant).join();
+    assertThat(verdictOnCall("com.shop.order", "ann"))
+        .endsWith("fails: no callee has registered the procedure");
+    CallRequest why =
+        CallRequest.to("starling.why.call").withArgs("com.shop", "com.shop.order", "ann");
+    assertThat(administrator.call(why).join().args().toString()).contains("register again");
+    assertThat(verdictOnEvent("com.shop.sold", "ann", "bob")).contains("lost the permission");
+
+    bob.close();
+    one.join("com.shop", Authentication.wampCra("bob", "hush hush"));
+    await()
+        .until(
+            () ->
+                verdictOnEvent("com.shop.sold", "ann", "bob")
+                    .endsWith("not subscribed to the topic"));
+    assertThat(administrator.call(why).join().args().toString()).doesNotContain("permission");
+  }
+
+  @Test
   void anEventIsFollowedToItsSubscriber() {
     assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
         .isEqualTo("an event of com.shop.sold by ann does not reach bob: bob has no open session");

@@ -1,6 +1,8 @@
 package io.starling.router.history.api;
 
+import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.PageGate;
+import io.starling.router.port.Passage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,14 @@ public interface EventReader {
    * @param proceed requests more events; may be called later, from any thread
    */
   void take(List<PlacedEvent> events, Runnable proceed);
+
+  /**
+   * Returns what will happen to an event of the next {@link #take}, or null if the reader only
+   * inspects events. It is called only while the realm is traced.
+   */
+  default @Nullable Passage passage(KeptEvent event) {
+    return null;
+  }
 
   /** Called when it has all its events up to a position, and the others were of other topics. */
   default void passed(Place place) {}

@@ -4,6 +4,9 @@ import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.Access;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.EventReceivers;
+import io.starling.router.port.Fate;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.RealmRights;
 import io.starling.security.authentication.Roles;
@@ -40,7 +43,12 @@ public final class CreatorRights {
       String authid,
       String authrole,
       Set<String> bindingGroups,
-      long createdMillis) {}
+      long createdMillis) {
+
+    boolean isAmong(Receivers lists) {
+      return lists.include(0, authid, authrole, bindingGroups);
+    }
+  }
 
   private final RealmRights grants;
   private final SecurityDirectory directory;
@@ -101,8 +109,26 @@ public final class CreatorRights {
     }
     Decision now = decision();
     return now.refusal == null
-        && (!event.receivers().include(0, now.authid, now.authrole, now.bindingGroups)
-            || event.predates(now.createdMillis));
+        && (!now.isAmong(event.receivers()) || event.predates(now.createdMillis));
+  }
+
+  /** Returns whether receiver lists include the creator. */
+  public boolean isAmong(Receivers lists) {
+    return decision().isAmong(lists);
+  }
+
+  /**
+   * Describes what the consumer does with an event; null while it must wait, and so cannot know. It
+   * names no user of another realm.
+   */
+  public @Nullable Passage passage(KeptEvent event) {
+    if (refusal() != null) {
+      return null;
+    }
+    Party consumer =
+        Party.ofQueue(definition.subject().label(), definition.runsAsUser() ? creator : "");
+    return event.passage(
+        definition.realm(), consumer, isExcludedFrom(event) ? Fate.NOT_LISTED : Fate.QUEUED);
   }
 
   /**

@@ -20,6 +20,7 @@ import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Start;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.port.Passage;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -286,6 +287,11 @@ final class Dispatch implements Feed.Host, Attempts.Host {
     }
     idleSavedAt = now();
     return true;
+  }
+
+  @Override
+  public @Nullable Passage passage(KeptEvent event) {
+    return rights.passage(event);
   }
 
   @Override

@@ -20,6 +20,7 @@ import io.starling.router.history.api.Place.Scope;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.port.Passage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,9 @@ final class Feed {
 
     /** Returns whether progress is worth saving even if no event was read. */
     boolean savesIdleProgress();
+
+    /** See {@link EventReader#passage}. */
+    @Nullable Passage passage(KeptEvent event);
 
     /** Returns whether an event's receiver lists exclude the consumer, and counts it if so. */
     boolean skips(KeptEvent event);
@@ -292,6 +296,11 @@ final class Feed {
             host.began();
             return true;
           });
+    }
+
+    @Override
+    public @Nullable Passage passage(KeptEvent event) {
+      return origin == Origin.TOPIC ? host.passage(event) : null;
     }
 
     @Override
