@@ -2,6 +2,7 @@ package io.starling.transport.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.starling.wamp.framing.WebSocketHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,7 @@ final class MessageFragments {
             out,
             effort);
       }
-      WebSocketLink.complete(out, start, HEADER, first);
+      WebSocketHeader.complete(out, start, HEADER, first);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.starling.router.session.Connection;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.framing.Batching;
 import io.starling.wamp.framing.FramingViolation;
+import io.starling.wamp.framing.WebSocketHeader;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
@@ -22,9 +23,6 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
 
   static final int FINAL = 0x80;
   static final int COMPRESSED = 0x40;
-  private static final int HEADER_SHORT = 2;
-  private static final int HEADER_MIDDLE = 4;
-  private static final int HEADER_LONG = 10;
   private static final int REASON_MAX = 123;
 
   private final WebSocketDecoder decoder;
@@ -301,7 +299,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
       return null;
     }
     int start = out.writerIndex();
-    int reserved = payloadHint > 0xFFFF ? HEADER_LONG : HEADER_MIDDLE;
+    int reserved = payloadHint > 0xFFFF ? WebSocketHeader.LONG : WebSocketHeader.MIDDLE;
     out.ensureWritable(reserved).writerIndex(start + reserved);
     if (isDeflated(payloadHint)) {
       ByteBuf plain = loop.allocator().directBuffer(payloadHint + 256);
@@ -311,11 +309,11 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
       } finally {
         plain.release();
       }
-      complete(out, start, reserved, FINAL | COMPRESSED | opcode());
+      WebSocketHeader.complete(out, start, reserved, FINAL | COMPRESSED | opcode());
       return null;
     }
     ByteBuf end = WampFrames.write(writer, message, out, payloadHint);
-    complete(out, start, reserved, FINAL | opcode(), WampFrames.length(end));
+    WebSocketHeader.complete(out, start, reserved, FINAL | opcode(), WampFrames.length(end));
     return end;
   }
 
@@ -340,7 +338,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
   void beforeMessage(ByteBuf out) {
     if (batching != null && collecting < 0) {
       collecting = out.writerIndex();
-      out.writeZero(HEADER_MIDDLE);
+      out.writeZero(WebSocketHeader.MIDDLE);
     }
   }
 
@@ -351,11 +349,11 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
       return;
     }
     collecting = -1;
-    if (out.writerIndex() == start + HEADER_MIDDLE) {
+    if (out.writerIndex() == start + WebSocketHeader.MIDDLE) {
       // The batch's only message was rolled back, and an empty batch is illegal.
       out.writerIndex(start);
     } else {
-      complete(out, start, HEADER_MIDDLE, FINAL | opcode());
+      WebSocketHeader.complete(out, start, WebSocketHeader.MIDDLE, FINAL | opcode());
     }
   }
 
@@ -364,7 +362,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
     if (batching == null) {
       return null;
     }
-    ByteBuf head = loop.allocator().directBuffer(HEADER_LONG);
+    ByteBuf head = loop.allocator().directBuffer(WebSocketHeader.LONG);
     head.writeByte(FINAL | opcode());
     return size <= 0xFFFF
         ? head.writeByte(126).writeShort(size)
@@ -386,36 +384,6 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
     return terms.deflate()
         && payloadHint >= terms.deflateMin()
         && payloadHint + 256 <= terms.deflateMax();
-  }
-
-  /** Writes the header of a frame whose whole payload is in the buffer. */
-  static void complete(ByteBuf out, int start, int reserved, int first) {
-    complete(out, start, reserved, first, 0);
-  }
-
-  /**
-   * Writes a frame's header before its payload, and moves the payload if the header's size differs
-   * from the reserved space.
-   *
-   * @param more the payload bytes that follow in another buffer
-   */
-  static void complete(ByteBuf out, int start, int reserved, int first, int more) {
-    int written = out.writerIndex() - start - reserved;
-    int length = written + more;
-    int header = length < 126 ? HEADER_SHORT : length <= 0xFFFF ? HEADER_MIDDLE : HEADER_LONG;
-    if (header > reserved) {
-      out.ensureWritable(header - reserved);
-    }
-    if (header != reserved) {
-      out.setBytes(start + header, out, start + reserved, written);
-      out.writerIndex(start + header + written);
-    }
-    out.setByte(start, first);
-    switch (header) {
-      case HEADER_SHORT -> out.setByte(start + 1, length);
-      case HEADER_MIDDLE -> out.setByte(start + 1, 126).setShort(start + 2, length);
-      default -> out.setByte(start + 1, 127).setLong(start + 2, length);
-    }
   }
 
   @Override

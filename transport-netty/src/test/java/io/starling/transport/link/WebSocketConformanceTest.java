@@ -13,6 +13,7 @@ import io.starling.transport.limits.ReceiveLimits;
 import io.starling.transport.link.WebSocketCases.Case;
 import io.starling.transport.link.WebSocketCases.Reply;
 import io.starling.transport.metrics.TransportCounter;
+import io.starling.wamp.framing.WebSocketHeader;
 import io.starling.wamp.message.SerializerFormat;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -55,7 +56,7 @@ class WebSocketConformanceTest {
       ByteBuf out = output.buffer(0);
       int frame = out.writerIndex();
       out.writeInt(0).writeBytes(in, start, end - start);
-      complete(out, frame, 4, FIN | (text ? TEXT : BINARY));
+      WebSocketHeader.complete(out, frame, 4, FIN | (text ? TEXT : BINARY));
       output.appended(out);
     }
   }

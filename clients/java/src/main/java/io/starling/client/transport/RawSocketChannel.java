@@ -17,21 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** A connection over a raw socket (WAMP, "RawSocket Transport"). */
 final class RawSocketChannel extends WampChannel {
 
-  private static final int BATCH_BYTES_MIN = 256;
-  private static final int BATCH_BYTES_MAX = 16 * 1024;
-
   private final Offer offered;
   private final Duration openLimit;
   private @Nullable ScheduledFuture<?> openTimer;
   private int lengthMax;
-
-  /**
-   * One buffer for all messages since the last flush. It starts at the size of the previous batch,
-   * so that small queued messages do not pin large buffers.
-   */
-  private @Nullable ByteBuf batch;
-
-  private int lastBatchBytes;
 
   private RawSocketChannel(Offer offered, ConnectorSettings settings, TransportListener listener) {
     super(settings, listener);
@@ -97,31 +86,7 @@ final class RawSocketChannel extends WampChannel {
   }
 
   @Override
-  public void send(Message message) {
-    ByteBuf out = batch;
-    if (out == null) {
-      out = context().alloc().buffer(Math.clamp(lastBatchBytes, BATCH_BYTES_MIN, BATCH_BYTES_MAX));
-      batch = out;
-    }
-    int start = out.writerIndex();
-    try {
-      write(message, out);
-    } catch (RuntimeException e) {
-      out.writerIndex(start);
-      throw e;
-    }
-    int length = out.writerIndex() - start;
-    sent(length);
-    Relay relay = relay();
-    if (relay != null && relay.sent(length)) {
-      out.writeInt(RawSocketFrame.head(RawSocketFrame.Type.PING, 0));
-    }
-    if (out.writerIndex() >= BATCH_BYTES_MAX) {
-      writeBatch();
-    }
-  }
-
-  private void write(Message message, ByteBuf out) {
+  void appendFrame(Message message, ByteBuf out) {
     int start = out.writerIndex();
     out.writeZero(RawSocketFrame.HEAD_LENGTH);
     serializer().write(message, out);
@@ -129,34 +94,20 @@ final class RawSocketChannel extends WampChannel {
     if (length > lengthMax) {
       throw new MessageTooLongException(length, lengthMax);
     }
+    out.setInt(start, RawSocketFrame.head(RawSocketFrame.Type.MESSAGE, length));
     Relay relay = relay();
     if (relay != null) {
       relay.requireFits(length);
+      if (relay.sent(RawSocketFrame.HEAD_LENGTH + length)) {
+        out.writeInt(RawSocketFrame.head(RawSocketFrame.Type.PING, 0));
+      }
     }
-    out.setInt(start, RawSocketFrame.head(RawSocketFrame.Type.MESSAGE, length));
-  }
-
-  private void writeBatch() {
-    if (batch != null) {
-      lastBatchBytes = batch.readableBytes();
-      ChannelFuture ignored = context().write(batch, context().voidPromise());
-      batch = null;
-    }
-  }
-
-  @Override
-  public void flush() {
-    writeBatch();
-    super.flush();
   }
 
   @Override
   public void handlerRemoved(ChannelHandlerContext ctx) {
     cancelOpenTimer();
-    if (batch != null) {
-      batch.release();
-      batch = null;
-    }
+    super.handlerRemoved(ctx);
   }
 
   @Override

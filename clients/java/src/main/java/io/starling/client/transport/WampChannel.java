@@ -43,6 +43,9 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
         }
       };
 
+  private static final int BATCH_BYTES_MIN = 256;
+  private static final int BATCH_BYTES_MAX = 16 * 1024;
+
   /** Marks a channel that has completed its handshake. */
   private static final AttributeKey<Boolean> OPENED =
       AttributeKey.valueOf(WampChannel.class, "opened");
@@ -60,6 +63,14 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
   private long pingNanos;
   private boolean isClosed;
 
+  /**
+   * One buffer for all frames since the last flush. It starts at the size of the previous batch, so
+   * that small queued messages do not pin large buffers.
+   */
+  private @Nullable ByteBuf batch;
+
+  private int lastBatchBytes;
+
   WampChannel(ConnectorSettings settings, TransportListener listener) {
     this.endpoint = settings.endpoint();
     this.listener = listener;
@@ -72,6 +83,9 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
 
   /** Returns the bytes of the message in a frame, or null if it has no message. */
   abstract @Nullable ByteBuf content(Object frame);
+
+  /** Appends the frame of a message to the batch. */
+  abstract void appendFrame(Message message, ByteBuf out);
 
   /** Returns a ping frame. */
   abstract Object ping(ChannelHandlerContext ctx);
@@ -137,16 +151,23 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
     try {
       ByteBuf content = content(frame);
       if (content != null && serializer != null) {
-        Message message = serializer.read(content, Conformance.LENIENT);
-        if (relay != null) {
-          relay.received(message);
-        }
-        listener.received(message);
+        read(content);
       }
-    } catch (ProtocolViolation violation) {
-      listener.garbled(violation.text());
     } finally {
       ReferenceCountUtil.release(frame);
+    }
+  }
+
+  /** Passes a message to the listener. The caller keeps the buffer. */
+  final void read(ByteBuf content) {
+    try {
+      Message message = serializer().read(content, Conformance.LENIENT);
+      if (relay != null) {
+        relay.received(message);
+      }
+      listener.received(message);
+    } catch (ProtocolViolation violation) {
+      listener.garbled(violation.text());
     }
   }
 
@@ -205,6 +226,52 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
     ctx.fireChannelInactive();
   }
 
+  @Override
+  public void handlerRemoved(ChannelHandlerContext ctx) {
+    if (batch != null) {
+      batch.release();
+      batch = null;
+    }
+  }
+
+  @Override
+  public void send(Message message) {
+    ByteBuf out = batch();
+    int start = out.writerIndex();
+    try {
+      appendFrame(message, out);
+    } catch (RuntimeException e) {
+      out.writerIndex(start);
+      throw e;
+    }
+    sent(out.writerIndex() - start);
+    if (out.writerIndex() >= BATCH_BYTES_MAX) {
+      writeBatch();
+    }
+  }
+
+  private ByteBuf batch() {
+    if (batch == null) {
+      batch =
+          context().alloc().buffer(Math.clamp(lastBatchBytes, BATCH_BYTES_MIN, BATCH_BYTES_MAX));
+    }
+    return batch;
+  }
+
+  private void writeBatch() {
+    ByteBuf full = batch;
+    if (full == null) {
+      return;
+    }
+    batch = null;
+    lastBatchBytes = full.readableBytes();
+    if (full.isReadable()) {
+      ChannelFuture ignored = context().write(full, context().voidPromise());
+    } else {
+      full.release();
+    }
+  }
+
   /** Counts bytes that wait for the next flush. */
   final void sent(int bytes) {
     unflushedBytes += bytes;
@@ -212,6 +279,7 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
 
   @Override
   public void flush() {
+    writeBatch();
     if (unflushedBytes > 0) {
       unflushedBytes = 0;
       context().flush();
@@ -232,14 +300,16 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
     ChannelFuture ignored = context().close();
   }
 
+  /** Borrows the free end of the batch, which saves a buffer for each message. */
   @Override
   public EncodedMessage encode(Message message) {
-    ByteBuf out = context().alloc().buffer();
+    ByteBuf out = batch();
+    int start = out.writerIndex();
     try {
       serializer().write(message, out);
-      return new EncodedMessage(message.type(), format(), out);
+      return new EncodedMessage(message.type(), format(), out.readerIndex(start));
     } finally {
-      out.release();
+      out.setIndex(0, start);
     }
   }
 

@@ -11,20 +11,28 @@ import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler;
 import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler.ClientHandshakeStateEvent;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
+import io.starling.wamp.framing.WebSocketHeader;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.SerializerFormat;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A connection over WebSocket (RFC 6455). */
 final class WebSocketChannel extends WampChannel {
 
+  /** The first byte of a frame that is a whole binary message. */
+  static final int WHOLE_BINARY = 0x82;
+
+  private static final int WHOLE_TEXT = 0x81;
+  private static final int MASKED_HEADER = WebSocketHeader.MIDDLE + Integer.BYTES;
   private static final int INITIAL_BYTES = 256;
   private static final int HANDSHAKE_BYTES_MAX = 16 * 1024;
   private static final long CLOSE_TIMEOUT_MILLIS = 2000;
@@ -78,6 +86,13 @@ final class WebSocketChannel extends WampChannel {
       for (SerializerFormat format : settings.serializers()) {
         if (format.subprotocol().equals(agreed)) {
           isText = format.isText();
+          if (!isText) {
+            ctx.pipeline()
+                .replace(
+                    WebSocket13FrameDecoder.class,
+                    null,
+                    new WholeFrameDecoder(settings, this::read));
+          }
           open(format);
           return;
         }
@@ -108,9 +123,27 @@ final class WebSocketChannel extends WampChannel {
     return null;
   }
 
-  /** Writes a separate frame for each message, because each frame has its own mask. */
+  @Override
+  void appendFrame(Message message, ByteBuf out) {
+    int start = out.writerIndex();
+    out.writeZero(MASKED_HEADER);
+    serializer().write(message, out);
+    int mask = ThreadLocalRandom.current().nextInt();
+    WebSocketHeader.completeMasked(
+        out, start, MASKED_HEADER, isText ? WHOLE_TEXT : WHOLE_BINARY, mask);
+  }
+
   @Override
   public void send(Message message) {
+    if (settings.compression() || relay() != null) {
+      sendThroughPipeline(message);
+    } else {
+      super.send(message);
+    }
+  }
+
+  /** Lets Netty write the frames, which compression and fragments need. */
+  private void sendThroughPipeline(Message message) {
     ByteBuf out = context().alloc().buffer(INITIAL_BYTES);
     Relay relay = relay();
     try {

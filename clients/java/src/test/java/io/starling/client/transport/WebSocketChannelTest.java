@@ -2,28 +2,38 @@ package io.starling.client.transport;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.starling.wamp.message.Goodbye;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.serializer.Serializers;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** WebSockets, octet by octet (RFC 6455). */
@@ -65,6 +75,10 @@ class WebSocketChannelTest {
   }
 
   private ByteBuf sent() {
+    return written(channel);
+  }
+
+  private static ByteBuf written(EmbeddedChannel channel) {
     ByteBuf all = Unpooled.buffer();
     for (ByteBuf out = channel.readOutbound(); out != null; out = channel.readOutbound()) {
       all.writeBytes(out);
@@ -182,6 +196,120 @@ class WebSocketChannelTest {
     listener.transport.flush();
 
     assertThat(payload(sent(), 0x82)).contains("wamp.close.close_realm");
+  }
+
+  private static Goodbye goodbye(int textLength) {
+    return new Goodbye(Map.of("message", "x".repeat(textLength)), WampUris.CLOSE_REALM);
+  }
+
+  private static ByteBuf packed(Goodbye message) {
+    ByteBuf out = Unpooled.buffer();
+    new Serializers().of(SerializerFormat.MSGPACK).write(message, out);
+    return out;
+  }
+
+  @Test
+  void nettyDecodesSentFramesOfAllHeaderSizes() throws Exception {
+    connect(SerializerFormat.MSGPACK);
+    upgrade("wamp.2.msgpack");
+    List<Goodbye> messages =
+        IntStream.concat(IntStream.range(70, 110), IntStream.range(65_490, 65_510))
+            .mapToObj(WebSocketChannelTest::goodbye)
+            .toList();
+
+    for (Goodbye message : messages) {
+      listener.transport.send(message);
+      listener.transport.send(listener.transport.encode(message));
+    }
+    listener.transport.flush();
+
+    EmbeddedChannel router = new EmbeddedChannel(new WebSocket13FrameDecoder(true, false, 1 << 20));
+    router.writeInbound(sent());
+    for (int i = 0; i < 2 * messages.size(); i++) {
+      BinaryWebSocketFrame frame = router.readInbound();
+      assertThat(frame.content()).isEqualTo(packed(messages.get(i / 2)));
+      frame.release();
+    }
+    assertThat(router.finish()).isFalse();
+  }
+
+  @Test
+  void aMessageThatCannotBeEncodedLeavesItsNeighborsIntact() throws Exception {
+    connect(SerializerFormat.JSON);
+    upgrade("wamp.2.json");
+    Goodbye good = new Goodbye(Map.of(), WampUris.CLOSE_REALM);
+    Goodbye bad = new Goodbye(Map.of("message", new Object()), WampUris.CLOSE_REALM);
+
+    listener.transport.send(good);
+    assertThatRuntimeException().isThrownBy(() -> listener.transport.send(bad));
+    assertThatRuntimeException().isThrownBy(() -> listener.transport.encode(bad));
+    listener.transport.send(good);
+    listener.transport.flush();
+
+    ByteBuf sent = sent();
+    assertThat(List.of(payload(sent, 0x81), payload(sent, 0x81))).containsOnly(GOODBYE);
+    assertThat(sent.isReadable()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 50, 200, 10_000})
+  void binaryMessagesKeepTheirOrderHoweverReadsSplitThem(int readBytes) throws Exception {
+    connect(SerializerFormat.MSGPACK);
+    upgrade("wamp.2.msgpack");
+    ByteBuf fragmented = packed(goodbye(2));
+    EmbeddedChannel router = new EmbeddedChannel(new WebSocket13FrameEncoder(false));
+    router.writeOutbound(
+        new BinaryWebSocketFrame(packed(goodbye(1))),
+        new BinaryWebSocketFrame(packed(goodbye(300))),
+        new BinaryWebSocketFrame(false, 0, fragmented.readRetainedSlice(5)),
+        new PingWebSocketFrame(),
+        new ContinuationWebSocketFrame(true, 0, fragmented),
+        new BinaryWebSocketFrame(packed(goodbye(3))));
+
+    for (ByteBuf stream = written(router); stream.isReadable(); ) {
+      channel.writeInbound(stream.readBytes(Math.min(readBytes, stream.readableBytes())));
+    }
+
+    assertThat(listener.messages).containsExactly(goodbye(1), goodbye(300), goodbye(2), goodbye(3));
+    assertThat(payload(sent(), 0x8A)).isEmpty();
+  }
+
+  /** Each start is followed by a message of 40 bytes. */
+  @ParameterizedTest
+  @CsvSource({
+    "masked, 82a800000000",
+    "length not in its shortest form, 827e0028",
+    "compressed without an agreement, c228",
+    "inside a fragmented message, 020100 8900 8228",
+    "after the close frame, 8800 8228"
+  })
+  void anInvalidBinaryFrameIsNotDelivered(String fault, String start) throws Exception {
+    connect(SerializerFormat.MSGPACK);
+    upgrade("wamp.2.msgpack");
+    ByteBuf message = packed(goodbye(5));
+    assertThat(message.readableBytes()).isEqualTo(40);
+
+    byte[] head = HexFormat.of().parseHex(start.replace(" ", ""));
+    channel.writeInbound(Unpooled.buffer().writeBytes(head).writeBytes(message));
+
+    assertThat(listener.messages).as(fault).isEmpty();
+    assertThat(channel.isOpen()).as(fault).isFalse();
+  }
+
+  @Test
+  void aBinaryFrameOverTheLimitEndsTheConnection() throws Exception {
+    connect(SerializerFormat.MSGPACK);
+    upgrade("wamp.2.msgpack");
+    ByteBuf message = packed(goodbye(1 << 10));
+
+    channel.writeInbound(
+        Unpooled.buffer()
+            .writeShort(0x827E)
+            .writeShort(message.readableBytes())
+            .writeBytes(message));
+
+    assertThat(listener.messages).isEmpty();
+    assertThat(channel.isOpen()).isFalse();
   }
 
   @Test
