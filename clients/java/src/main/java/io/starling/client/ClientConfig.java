@@ -48,7 +48,7 @@ import java.util.concurrent.Executor;
  * @param reconnect how to reconnect when a session ends; default never with one URL, and without
  *     limit with several
  * @param listener receives session lifecycle events
- * @param executor runs handlers and completes futures; default a virtual thread for each task
+ * @param executor runs handlers and completes futures; default virtual threads
  * @param loops the I/O threads; default one thread that ends with the client
  * @param certificate the client certificate for mutual TLS, default none
  * @param proxy the HTTP proxy, default none; Unix sockets ignore it

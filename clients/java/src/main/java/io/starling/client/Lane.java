@@ -55,17 +55,19 @@ final class Lane {
   }
 
   private void drain() {
-    int batch = Math.min(size.get(), BATCH_MAX);
     Lane outer = CURRENT.get();
     CURRENT.set(this);
-    for (int i = 0; i < batch; i++) {
-      Runnable task = waiting.poll();
-      if (task != null) {
-        run(task);
+    int left = size.get();
+    for (int budget = BATCH_MAX; left > 0 && budget > 0; ) {
+      int batch = Math.min(left, budget);
+      for (int i = 0; i < batch; i++) {
+        run(waiting.remove());
       }
+      budget -= batch;
+      left = size.addAndGet(-batch);
     }
     CURRENT.set(outer);
-    if (size.addAndGet(-batch) > 0) {
+    if (left > 0) {
       dispatcher.run(this::drain);
     }
   }

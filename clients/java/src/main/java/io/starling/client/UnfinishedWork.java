@@ -1,26 +1,35 @@
 package io.starling.client;
 
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Set;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The publications and received events that a closing client waits for. Thread-safe. */
 final class UnfinishedWork {
 
-  private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
-  private volatile Runnable onProgress = () -> {};
+  private static final int SWEEP_MIN = 64;
 
-  @SuppressWarnings("CollectionUndefinedEquality") // A CompletableFuture equals only itself.
-  void add(CompletableFuture<?> work) {
-    open.add(work);
-    CompletableFuture<?> ignored =
-        work.whenComplete(
-            (result, failure) -> {
-              open.remove(work);
-              onProgress.run();
-            });
+  /** Also holds finished work until the next sweep, which is cheaper than a callback for each. */
+  private final Queue<CompletableFuture<?>> added = new ArrayDeque<>();
+
+  private int sweepAt = SWEEP_MIN;
+  private @Nullable Runnable onProgress;
+
+  synchronized void add(CompletableFuture<?> work) {
+    if (added.size() >= sweepAt) {
+      added.removeIf(CompletableFuture::isDone);
+      sweepAt = Math.max(SWEEP_MIN, 2 * added.size());
+    }
+    added.add(work);
+    if (onProgress != null) {
+      watch(work, onProgress);
+    }
+  }
+
+  private static void watch(CompletableFuture<?> work, Runnable listener) {
+    CompletableFuture<?> ignored = work.whenComplete((result, failure) -> listener.run());
   }
 
   /**
@@ -29,7 +38,10 @@ final class UnfinishedWork {
    * @param closer the lane of the handler that closes the client, which must not wait for itself
    */
   void await(List<Subscription> subscriptions, @Nullable Lane closer, Runnable listener) {
-    onProgress = listener;
+    synchronized (this) {
+      onProgress = listener;
+      List.copyOf(added).forEach(work -> watch(work, listener));
+    }
     for (Subscription subscription : subscriptions) {
       Lane lane = subscription.lane();
       if (lane != closer && !lane.isIdle()) {
@@ -40,8 +52,10 @@ final class UnfinishedWork {
     }
   }
 
-  boolean isFinished() {
-    // A callback of a completed future can close the client before the future is removed.
-    return open.stream().allMatch(CompletableFuture::isDone);
+  synchronized boolean isFinished() {
+    while (!added.isEmpty() && added.element().isDone()) {
+      added.remove();
+    }
+    return added.isEmpty();
   }
 }

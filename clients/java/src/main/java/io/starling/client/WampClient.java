@@ -41,12 +41,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> All methods may be called from any thread, handlers included, and none blocks
  * except {@link #close()} and the methods of a proxy that return no future. Requests made by one
  * thread reach the router in the order they were made. Futures are completed, and handlers called,
- * on the configured executor; by default that is a virtual thread for each task, so they may block.
- * Events of one subscription are handled one at a time, in the order of arrival; events of
- * different subscriptions are handled concurrently, and so are invocations. Progressive results of
- * one call are handled one at a time and in order, all before its future completes. With an
- * executor that runs tasks in the calling thread, handlers run on the event loop and must not
- * block.
+ * on the configured executor; by default they get virtual threads, so they may block. Events of one
+ * subscription are handled one at a time, in the order of arrival; events of different
+ * subscriptions are handled concurrently, and so are invocations. Progressive results of one call
+ * are handled one at a time and in order, all before its future completes. With an executor that
+ * runs tasks in the calling thread, handlers run on the event loop and must not block.
  *
  * <p><b>Lifecycle.</b> A client is open until {@link #close()}, or until its session ends and its
  * {@link ReconnectPolicy} gives up. While there is no session, requests fail with {@link
@@ -68,7 +67,11 @@ public final class WampClient implements AutoCloseable {
   private final Duration closeTimeout;
   private final Presence presence;
 
-  WampClient(ClientCore core, Duration closeTimeout) {
+  /** Completes the futures of unacknowledged publications. */
+  private final Dispatcher unacknowledged;
+
+  WampClient(ClientCore core, Duration closeTimeout, Dispatcher unacknowledged) {
+    this.unacknowledged = unacknowledged;
     this.core = core;
     this.closeTimeout = closeTimeout;
     this.presence = new Presence(core);
@@ -114,7 +117,13 @@ public final class WampClient implements AutoCloseable {
     if (config.loops().isEmpty()) {
       CompletableFuture<?> ignored = core.closed().thenRun(loops::close);
     }
-    WampClient client = new WampClient(core, config.timing().drain().plus(config.timing().close()));
+    Dispatcher unacknowledged =
+        config.executor().isPresent()
+            ? dispatcher
+            : new Dispatcher(
+                new BatchedCompletions(loop, dispatcher.executor()), dispatcher.waitingMax());
+    Duration closeTimeout = config.timing().drain().plus(config.timing().close());
+    WampClient client = new WampClient(core, closeTimeout, unacknowledged);
     CompletableFuture<WampClient> joined = core.start().thenApply(done -> client);
     CompletableFuture<?> ignored =
         joined.whenComplete(
@@ -244,7 +253,9 @@ public final class WampClient implements AutoCloseable {
    *     it is empty, and completes when the connection has taken the event.
    */
   public CompletableFuture<OptionalLong> publish(PublishRequest request) {
-    return core.verbs().publish(request);
+    return request.options().acknowledge()
+        ? core.verbs().publish(request)
+        : core.verbs().publish(request, unacknowledged);
   }
 
   /**

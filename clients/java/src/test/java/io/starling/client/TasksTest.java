@@ -88,7 +88,7 @@ class TasksTest extends ClientCoreFixture {
   void aTypedProcedureStartsATaskWithItsArgumentsAndOptions() {
     var started =
         EXPORT.start(
-            new WampClient(core, Duration.ZERO),
+            new WampClient(core, Duration.ZERO, core.dispatcher()),
             new Export("orders", "csv"),
             task -> task.withKey("k"));
     Call start = answer(Map.of("id", "t"));
@@ -106,7 +106,7 @@ class TasksTest extends ClientCoreFixture {
     List<String> output = new ArrayList<>();
     var result =
         EXPORT
-            .attach(new WampClient(core, Duration.ZERO), "t")
+            .attach(new WampClient(core, Duration.ZERO, core.dispatcher()), "t")
             .follow(update -> output.addAll(update.output()));
     Call follow = answer(page(0, List.of("a", "b"), true));
 
