@@ -26,7 +26,7 @@ abstract class TokenWriter {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final int KEPT_MAX = 1 << 20;
-  private static final int INITIAL = 1024;
+  private static final int INITIAL = 256;
 
   final SerializerFormat format;
 

@@ -232,6 +232,9 @@ final class JacksonPayloads {
   }
 
   private @Nullable Object readValue(JsonParser parser, JavaType type) throws IOException {
+    if (!mapper.isEnabled(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)) {
+      return mapper.readValue(parser, type);
+    }
     // Jackson would refuse the later arguments as trailing tokens.
     return mapper
         .readerFor(type)

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.ObjectCodec;
 import com.fasterxml.jackson.core.base.ParserBase;
 import com.fasterxml.jackson.core.io.ContentReference;
 import com.fasterxml.jackson.core.io.IOContext;
+import com.fasterxml.jackson.core.util.BufferRecycler;
 import io.starling.wamp.serializer.MessagePackInput;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -29,6 +30,14 @@ final class MessagePackParser extends ParserBase {
   /** The constructors of a context differ between versions of Jackson, but this method does not. */
   private static final class Contexts extends JsonFactory {
     private static final long serialVersionUID = 1L;
+
+    /** The parser takes no buffers. Jackson would create a recycler for each virtual thread. */
+    private static final BufferRecycler UNUSED = new BufferRecycler();
+
+    @Override
+    public BufferRecycler _getBufferRecycler() {
+      return UNUSED;
+    }
 
     IOContext create() {
       return _createContext(ContentReference.unknown(), false);

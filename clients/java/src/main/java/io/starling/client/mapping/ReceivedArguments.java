@@ -1,5 +1,6 @@
 package io.starling.client.mapping;
 
+import io.netty.util.concurrent.FastThreadLocal;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.serializer.PayloadReader;
@@ -21,6 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReceivedArguments extends AbstractList<Object> implements RandomAccess {
 
+  /** Payloads are checked on event loops, each of which reuses one reader. */
+  private static final FastThreadLocal<PayloadReader> CHECKERS =
+      new FastThreadLocal<>() {
+        @Override
+        protected PayloadReader initialValue() {
+          return new PayloadReader(Serializers.NESTING_LIMIT);
+        }
+      };
+
   final Payload payload;
   final Mapper mapper;
   private final PayloadReader.Sizes sizes;
@@ -35,7 +45,7 @@ public final class ReceivedArguments extends AbstractList<Object> implements Ran
   public ReceivedArguments(Payload received, Mapper mapper) {
     this.payload = received.onHeap();
     this.mapper = mapper;
-    this.sizes = reader().checkReadable(payload);
+    this.sizes = CHECKERS.get().checkReadable(payload);
   }
 
   /** Copies a payload whose arguments are already parsed. */
