@@ -50,14 +50,19 @@ step('a stranger is refused, and whoever has the token becomes the administrator
   await inspect(night, 'login');
 
   await night.logIn('bootstrap', { password: 'an earlier token' });
+  await night.sees('The token is wrong.');
+  await night.logIn('bootstrap', { password: bootstrapToken() });
   await night.sees('Become the administrator');
   await night.becomeAdministrator('night:shift');
   await night.sees('A name with a colon cannot log in');
   await night.fill({ Name: ADMINISTRATOR, 'Repeat the password': 'a typo' });
   await night.press('Continue');
   await night.sees('The two passwords differ.');
+  // The node ends a login after five minutes.
+  await night.page.route('**/services/call', (route) => route.fulfill({ status: 401, json: { code: 'authentication_denied' } }));
   await night.becomeAdministrator(ADMINISTRATOR);
-  await night.sees('The token is wrong, or has changed');
+  await night.sees('The login has ended');
+  await night.page.unrouteAll();
   await inspect(night, 'first');
   await night.fill({ Token: bootstrapToken() });
   await night.press('Continue');
