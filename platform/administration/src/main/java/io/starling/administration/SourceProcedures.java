@@ -95,6 +95,7 @@ final class SourceProcedures {
           }
           return all;
         });
+    new MissingHashes(context.changes()).warnOfSources(call, context.directory(), added);
     return Views.source(added.getFirst());
   }
 
