@@ -272,7 +272,9 @@ export interface Results {
   'validation.status': ValidationStatus[]
   'webhook.add': AddedWebhook
   'webhook.attempts': WebhookAttempt[]
+  'webhook.finish_rotation': string[]
   'webhook.remove': null
+  'webhook.rotate': string[]
   'webhook.test': WebhookAttempt
   'why.call': Verdict
   'why.dropped': Loss[]
@@ -446,6 +448,7 @@ export type ApiInfo = {
   description?: unknown
   host?: string | null
   id: string
+  inactive?: boolean
   info?: unknown
   meta?: unknown
   name?: string | null
@@ -472,6 +475,7 @@ export type ApiView = {
   description?: unknown
   host?: string | null
   id: string
+  inactive?: boolean
   info?: unknown
   meta?: unknown
   name?: string | null
@@ -1023,6 +1027,7 @@ export type DataSubject = {
   subject: string
   uncertain: boolean
   under_replicated: number
+  unit: string
   unreachable: number
 }
 
@@ -2566,6 +2571,7 @@ export type TaskPage = {
 }
 
 export type TaskStatus = {
+  all_held: boolean
   canceled: number
   completed: number
   failed: number
