@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { type Exchange, exchanges, type Line } from '../calls'
-import { parse } from '../json'
+import { idOf, parse } from '../json'
 import type { Passage } from '../model'
 import { Text } from '../parts/fields'
 import { Failure, Heading, Remarks, Tag } from '../parts/page'
@@ -32,12 +32,11 @@ export function TracePage() {
   const chosen = (withPayloads = payload): Wanted => ({
     procedure: 'trace',
     args: scope.args,
-    // What is no number goes as it is, and the node says so.
     kwargs: {
       uri,
       user,
       address,
-      session: Number(session) || session,
+      session: idOf(session.trim()),
       payload: withPayloads || undefined,
     },
   })
