@@ -90,6 +90,15 @@ class Clients:
         return self.http(url, result, json.dumps(call).encode(), headers)
 
 
+def start_proxy(machine: Machine) -> tuple[str, str, int]:
+    """Returns the URLs of an nginx that serves the machine's files and of one that forwards to it, and the latter's process."""
+    upstream, _ = machine.nginx('upstream', f'location / {{ root {machine.work}; }}')
+    proxy, proxy_pid = machine.nginx(
+        'proxy', 'location / { proxy_pass http://upstream; proxy_http_version 1.1; proxy_set_header Connection ""; proxy_max_temp_file_size 0; }',
+        f"upstream upstream {{ server {upstream.removeprefix('http://')}; keepalive 32; keepalive_requests 1000000000; }}")
+    return upstream, proxy, proxy_pid
+
+
 def start(machine: Machine, upstream: str) -> Node:
     node = Node(realms=json.dumps(OPEN), outbound__allow='127.0.0.0/8')
     node.java_options += f' {JAVA_OPTION}'
@@ -130,10 +139,7 @@ def measure(cases: dict[str, Case], node: Node, requests: int, prepare: Callable
 
 def main(options: argparse.Namespace) -> None:
     with Machine() as machine:
-        upstream, _ = machine.nginx('upstream', f'location / {{ root {machine.work}; }}')
-        proxy, proxy_pid = machine.nginx(
-            'proxy', 'location / { proxy_pass http://upstream; proxy_http_version 1.1; proxy_set_header Connection ""; proxy_max_temp_file_size 0; }',
-            f"upstream upstream {{ server {upstream.removeprefix('http://')}; keepalive 8; keepalive_requests 1000000000; }}")
+        upstream, proxy, proxy_pid = start_proxy(machine)
         node = start(machine, upstream)
         clients = Clients(machine, node)
         base = f"http://{node.ready['listeners']['http']}"
