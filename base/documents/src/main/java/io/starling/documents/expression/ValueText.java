@@ -51,7 +51,11 @@ public final class ValueText {
     if (!Double.isFinite(number.doubleValue())) {
       throw new ExpressionException("expected a finite number, found " + number);
     }
-    BigDecimal shortest = new BigDecimal(number.toString()).stripTrailingZeros();
+    String text = number.toString();
+    if (!text.contains("E") && !text.endsWith(".0")) {
+      return text;
+    }
+    BigDecimal shortest = new BigDecimal(text).stripTrailingZeros();
     int exponent = shortest.precision() - shortest.scale() - 1;
     return exponent >= PLAIN_EXPONENT_MIN && exponent <= PLAIN_EXPONENT_MAX
         ? shortest.toPlainString()

@@ -367,6 +367,9 @@ public final class Json {
       throws IOException {
     switch (value) {
       case null -> out.writeNull();
+      case String text -> out.writeString(text);
+      case Long integer -> out.writeNumber(integer);
+      case Integer integer -> out.writeNumber(integer);
       case Map<?, ?> dict -> {
         out.writeStartObject();
         for (Map.Entry<?, ?> pair : dict.entrySet()) {
