@@ -195,11 +195,14 @@ record PendingOutcome(
   }
 
   static List<@Nullable Object> args(Payload payload, LongConsumer memory) {
-    return new ArrayList<>(new PayloadReader(Serializers.NESTING_LIMIT).args(payload, memory));
+    return new ArrayList<>(readerFor(payload).args(payload, memory));
   }
 
   static Map<String, @Nullable Object> kwargs(Payload payload, LongConsumer memory) {
-    return new LinkedHashMap<>(
-        new PayloadReader(Serializers.NESTING_LIMIT).kwargs(payload, memory));
+    return new LinkedHashMap<>(readerFor(payload).kwargs(payload, memory));
+  }
+
+  private static PayloadReader readerFor(Payload payload) {
+    return new PayloadReader(Serializers.nestingOf(payload.size()));
   }
 }
