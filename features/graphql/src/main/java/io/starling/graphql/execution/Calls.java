@@ -48,6 +48,7 @@ final class Calls {
   private final Memory memory;
   private final Consumer<Runnable> steps;
   private final List<Pending> unsent = new ArrayList<>();
+  private long unsentBytes;
   private int sent;
   private volatile @Nullable String lastFailure;
 
@@ -61,6 +62,12 @@ final class Calls {
     this.caller = caller;
     this.memory = memory;
     this.steps = steps;
+  }
+
+  /** Charges a part of the payload for the next field. */
+  void charge(long bytes) {
+    memory.accept(bytes);
+    unsentBytes += bytes;
   }
 
   /** Adds a field, and returns its future value; null if that needs more calls than allowed. */
@@ -87,23 +94,25 @@ final class Calls {
       return;
     }
     Map<String, Object> attributes = trace == null ? Map.of() : trace.addedTo(Map.of());
+    boolean isLarge = unsentBytes > Execution.LOOP_BYTES_MAX;
     for (Pending request : unsent) {
       var _ =
           memory
-              .heldBy(caller.session().thenCompose(session -> send(request, session, attributes)))
+              .heldBy(caller.session().thenCompose(it -> send(request, it, attributes, isLarge)))
               .whenComplete(
                   (outcome, thrown) -> steps.accept(() -> complete(request, outcome, thrown)));
     }
     sent += unsent.size();
     endpoint.counts().add(Counts.Of.CALLS, unsent.size());
     unsent.clear();
+    unsentBytes = 0;
   }
 
   private CompletableFuture<CallOutcome> send(
-      Pending request, ActingSession session, Map<String, Object> attributes) {
+      Pending request, ActingSession session, Map<String, Object> attributes, boolean isLarge) {
     Payload payload =
         request.isBatch() ? columns(request.fields()) : request.fields().getFirst().payload();
-    if (memory.used() > Execution.LOOP_BYTES_MAX) {
+    if (isLarge) {
       payload = ActingSession.encoded(payload); // The session's loop would encode it otherwise.
     }
     if (request.binding() instanceof Binding.Publish) {

@@ -130,12 +130,13 @@ public final class Execution implements Operation.Resolver {
         case Binding.Events _ -> event.value();
         case Binding.Position _ -> event.position();
         case Binding.Call call ->
-            await(call, call.procedure(), call.arguments().payload(parent, arguments, memory));
+            await(
+                call, call.procedure(), call.arguments().payload(parent, arguments, calls::charge));
         case Binding.Publish publish ->
             await(
                 publish,
                 topic(publish.topic(), publish.arguments().context(parent, arguments, memory)),
-                publish.arguments().payload(parent, arguments, memory));
+                publish.arguments().payload(parent, arguments, calls::charge));
       };
     } catch (RuntimeException thrown) {
       throw Failures.of(thrown);
