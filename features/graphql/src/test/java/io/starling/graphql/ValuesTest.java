@@ -49,6 +49,33 @@ class ValuesTest {
   }
 
   @Test
+  void aMemberThatDoesNotMatchItsTypeIsAnErrorAtItsPath() {
+    try (Shop shop = new Shop()) {
+      shop.admin(
+          "graphql.load",
+          "open",
+          """
+          type Query { all: [It] @call(procedure: "com.shop.all") }
+          type It { count: Int!, price: Float, name: String @call(procedure: "com.shop.name") }
+          """);
+      List<Map<String, Object>> all =
+          List.of(
+              Map.of("count", 1, "price", 2, "name", "member"),
+              Map.of("count", 2, "price", "free"),
+              Map.of("count", 1L << 31),
+              Map.of("price", 3));
+      shop.service.register("com.shop.all", _ -> all).join();
+      shop.service.register("com.shop.name", _ -> "called").join();
+
+      assertThat(shop.query("{all {n: count price name __typename}}"))
+          .contains("['all',1,'price']", "['all',2,'n']", "['all',3,'n']")
+          .endsWith(
+              "'data':{'all':[{'n':1,'price':2,'name':'called','__typename':'It'},"
+                  + "{'n':2,'price':null,'name':'called','__typename':'It'},null,null]}}");
+    }
+  }
+
+  @Test
   void idsListsAndHugeNumbersKeepTheirMeaningOrAreRefused() {
     try (Shop shop = new Shop()) {
       shop.admin(

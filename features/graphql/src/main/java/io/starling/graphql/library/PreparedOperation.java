@@ -121,6 +121,18 @@ record PreparedOperation(
 
   private static final class Concurrent extends AsyncExecutionStrategy {
 
+    /** graphql-java resolves all nested fields with this strategy, even in a mutation. */
+    @Override
+    protected Object resolveFieldWithInfo(
+        ExecutionContext context, ExecutionStrategyParameters parameters) {
+      Object scalar = MemberScalars.valueOf(context, parameters);
+      if (scalar == null) {
+        return super.resolveFieldWithInfo(context, parameters);
+      }
+      beforeValue(context);
+      return new FieldValueInfo(FieldValueInfo.CompleteValueType.SCALAR, scalar);
+    }
+
     @Override
     protected FieldValueInfo completeValue(
         ExecutionContext context, ExecutionStrategyParameters parameters) {
