@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * The procedures that the core and the features offer to clients, each with the grant that it
- * needs. An administration procedure declares that with its scope instead.
+ * needs. An administration procedure declares that with its scope, unless it needs no grant.
  */
 public enum BuiltInProcedure {
   SESSION_COUNT("wamp.session.count", COVERING),
@@ -29,6 +29,7 @@ public enum BuiltInProcedure {
   SESSION_PING("starling.session.ping", NONE),
   SESSION_RENEW("starling.session.renew", NONE),
   SESSION_DRAIN_SELF("starling.session.drain_self", NONE),
+  SESSION_DENIED("starling.session.denied", NONE),
 
   REGISTRATION_LIST("wamp.registration.list", COVERING),
   REGISTRATION_LOOKUP("wamp.registration.lookup", COVERING),
