@@ -6,7 +6,7 @@ import { integrationsOf } from './integrations'
 import { useLoginLink } from './link'
 import { asRefusal, useLoad } from './load'
 import { BOOTSTRAP, logOut, storedLogin } from './login'
-import { Menu, Tabs } from './menu'
+import { Menu, Start, Tabs } from './menu'
 import { FirstPage } from './pages/first'
 import { LoginPage } from './pages/login'
 import { Failure, PageWarnings } from './parts/page'
@@ -17,6 +17,7 @@ import { usePlace } from './route'
 import { TopBar } from './topbar'
 
 const REALMS_MAX = 1000
+const MASTER = 'starling.master'
 
 export function App() {
   const [login, setLogin] = useState(storedLogin)
@@ -74,7 +75,11 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
   const all = realms.value ?? []
   const isDeleted = all.length > 0 && all.length < REALMS_MAX && !all.includes(last)
   const realm =
-    located.realm || (!isDeleted && last) || all.find((uri) => uri !== 'starling.master') || all[0] || ''
+    located.realm ||
+    (!isDeleted && last) ||
+    all.find((uri) => uri !== MASTER) ||
+    all[0] ||
+    (realms.failure?.status === 403 ? MASTER : '')
   // A visit to an integration's page can add or remove a tab.
   const integrations = useLoad(
     async () => (realm ? integrationsOf(login, realm) : []),
@@ -94,7 +99,9 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
             <Tabs located={located} />
             <main id="content" tabIndex={-1} key={`${visit}`}>
               <PageWarnings />
-              <Guard>{pageOf(located)}</Guard>
+              <Guard>
+                {segments.length ? pageOf(located) : <Start located={located}>{pageOf(located)}</Start>}
+              </Guard>
             </main>
           </div>
         </div>

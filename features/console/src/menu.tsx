@@ -1,24 +1,45 @@
+import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Logo } from './parts/logo'
 import { type Group, type Located, MENU, pagesOf } from './places'
-import { useMay, useWho } from './rights'
+import { useOffers, useWho } from './rights'
 import { go, to } from './route'
 
 interface Item {
   href: string
   title: string
-  needs?: string | undefined
+}
+
+/** Returns a function that lists the pages of a menu entry that the user can use. */
+function useOfferedPages() {
+  const { login, realm } = useWho()
+  const may = useOffers()
+  return (group: Group) => pagesOf(group, login, realm).filter(({ needs }) => may(needs))
+}
+
+/** Shows the start page, or leads a user who cannot use it to their first page. */
+export function Start({ located, children }: { located: Located; children: ComponentChildren }) {
+  const isKnown = !!useWho().denied
+  const isUsable = useOffers()(located.entry?.needs)
+  const first = Object.values(MENU).flat().flatMap(useOfferedPages())[0]?.href
+  useEffect(() => {
+    if (first && !isUsable) {
+      location.replace(first)
+    }
+  }, [first, isUsable])
+  return isUsable || (isKnown && !first) ? children : null
 }
 
 export function Menu({ located, visit, leave }: { located: Located; visit: number; leave: () => void }) {
   const { login, realm, realms } = useWho()
   const [isOpen, setOpen] = useState(false)
   const { entry } = located
+  const offered = useOfferedPages()
   useEffect(() => setOpen(false), [visit])
 
   const links = (groups: readonly Group[]) =>
     groups.map((group) => {
-      const [first] = pagesOf(group, login, realm)
+      const [first] = offered(group)
       return first && <Link key={group} {...first} title={group} isCurrent={group === entry?.group} />
     })
   const choose = (uri: string) =>
@@ -69,13 +90,16 @@ export function Menu({ located, visit, leave }: { located: Located; visit: numbe
 
 /** The pages of the current menu entry. An integration has a tab only while it is in use or open. */
 export function Tabs({ located: { entry, rest } }: { located: Located }) {
-  const { login, realm, integrations } = useWho()
+  const { integrations } = useWho()
+  const may = useOffers()
+  const offered = useOfferedPages()
   if (!entry) {
     return null
   }
   const here = entry.name === 'documents' && rest[0] ? `${entry.href}/${rest[0]}` : entry.href
-  const used = integrations.value?.filter(({ isUsed, href }) => isUsed || href === here) ?? []
-  const tabs = [...pagesOf(entry.group, login, realm), ...(entry.group === 'Integrations' ? used : [])]
+  const used =
+    integrations.value?.filter(({ isUsed, href, needs }) => may(needs) && (isUsed || href === here)) ?? []
+  const tabs = [...offered(entry.group), ...(entry.group === 'Integrations' ? used : [])]
   return (
     tabs.length > 1 && (
       <nav class="page-tabs" aria-label={entry.group}>
@@ -89,14 +113,12 @@ export function Tabs({ located: { entry, rest } }: { located: Located }) {
   )
 }
 
-function Link({ href, title, needs, isCurrent }: Item & { isCurrent: boolean }) {
+function Link({ href, title, isCurrent }: Item & { isCurrent: boolean }) {
   return (
-    useMay(needs) && (
-      <li>
-        <a href={href} aria-current={isCurrent ? 'page' : undefined}>
-          {title}
-        </a>
-      </li>
-    )
+    <li>
+      <a href={href} aria-current={isCurrent ? 'page' : undefined}>
+        {title}
+      </a>
+    </li>
   )
 }

@@ -56,7 +56,7 @@ export interface Kind {
   group: Group
   /** Whether the page has a tab only while its integration is in use. */
   isOptional?: boolean
-  /** A procedure that observers may lack, and without which the page is useless. */
+  /** A procedure without which the page is useless. */
   needs?: string
   Page: ComponentType<{ realm: string }>
   /** The page of one item, by its id or name. `below` is the next segment of the address. */
@@ -67,8 +67,15 @@ const inGroup = (group: Group, ...kinds: Omit<Kind, 'group'>[]) => kinds.map((ki
 
 /** What all realms share, at `NAME`. */
 const OF_CLUSTER: Kind[] = [
-  { name: '', title: 'Overview', group: 'Overview', help: 'console', Page: Overview },
-  { name: 'alarms', title: 'Alarms', group: 'Alarms', help: 'alarms', Page: AlarmsPage },
+  {
+    name: '',
+    title: 'Overview',
+    group: 'Overview',
+    help: 'console',
+    needs: 'cluster.status',
+    Page: Overview,
+  },
+  { name: 'alarms', title: 'Alarms', group: 'Alarms', help: 'alarms', needs: 'alarm.list', Page: AlarmsPage },
   ...inGroup(
     'Integrations',
     {
@@ -89,10 +96,23 @@ const OF_CLUSTER: Kind[] = [
       One: KindPage,
     },
   ),
-  { name: 'realms', title: 'Realms', group: 'Realms', help: 'administration', Page: Realms },
+  {
+    name: 'realms',
+    title: 'Realms',
+    group: 'Realms',
+    help: 'administration',
+    needs: 'realm.list',
+    Page: Realms,
+  },
   ...inGroup(
     'Nodes',
-    { name: 'listeners', title: 'Listeners', help: 'protocol', Page: Listeners },
+    {
+      name: 'listeners',
+      title: 'Listeners',
+      help: 'protocol',
+      needs: 'cluster.listener.list',
+      Page: Listeners,
+    },
     { name: 'replicas', title: 'Replicas', help: 'cluster', needs: 'data.status', Page: Replicas },
     {
       name: 'configuration',
@@ -116,16 +136,22 @@ const OF_CLUSTER: Kind[] = [
 const QUESTIONS = [
   ...inGroup(
     'Troubleshooting',
-    { name: 'may', title: 'Would it work?', help: 'troubleshooting', Page: MayPage },
-    { name: 'logins', title: 'Refused logins', help: 'troubleshooting', Page: RefusedLogins },
-    { name: 'losses', title: 'Lost messages', help: 'troubleshooting', Page: Losses },
+    { name: 'may', title: 'Would it work?', help: 'troubleshooting', needs: 'why.call', Page: MayPage },
+    {
+      name: 'logins',
+      title: 'Refused logins',
+      help: 'troubleshooting',
+      needs: 'why.login',
+      Page: RefusedLogins,
+    },
+    { name: 'losses', title: 'Lost messages', help: 'troubleshooting', needs: 'why.dropped', Page: Losses },
   ),
   ...inGroup(
     'Traffic',
-    { name: 'slow', title: 'What is slow?', help: 'troubleshooting', Page: Slow },
-    { name: 'floods', title: 'Who floods?', help: 'troubleshooting', Page: Floods },
-    { name: 'callers', title: 'Who calls what?', help: 'troubleshooting', Page: Callers },
-    { name: 'trace', title: 'Live trace', help: 'troubleshooting', Page: TracePage },
+    { name: 'slow', title: 'What is slow?', help: 'troubleshooting', needs: 'top', Page: Slow },
+    { name: 'floods', title: 'Who floods?', help: 'troubleshooting', needs: 'top', Page: Floods },
+    { name: 'callers', title: 'Who calls what?', help: 'troubleshooting', needs: 'top', Page: Callers },
+    { name: 'trace', title: 'Live trace', help: 'troubleshooting', needs: 'trace', Page: TracePage },
   ),
 ]
 
@@ -133,11 +159,19 @@ const QUESTIONS = [
 const OF_REALM: Kind[] = [
   ...inGroup(
     'Clients',
-    { name: 'sessions', title: 'Sessions', help: 'concepts', Page: Sessions, One: SessionPage },
+    {
+      name: 'sessions',
+      title: 'Sessions',
+      help: 'concepts',
+      needs: 'session.list',
+      Page: Sessions,
+      One: SessionPage,
+    },
     {
       name: 'registrations',
       title: 'Registrations',
       help: 'calls',
+      needs: 'registration.list',
       Page: Registrations,
       One: RegistrationPage,
     },
@@ -145,6 +179,7 @@ const OF_REALM: Kind[] = [
       name: 'subscriptions',
       title: 'Subscriptions',
       help: 'events',
+      needs: 'subscription.list',
       Page: Subscriptions,
       One: SubscriptionPage,
     },
@@ -155,15 +190,29 @@ const OF_REALM: Kind[] = [
       name: 'contracts',
       title: 'Procedures and topics',
       help: 'contracts',
+      needs: 'contract.export',
       Page: Contracts,
       One: ContractPage,
     },
-    { name: 'violations', title: 'Contract violations', help: 'contracts', Page: Violations },
+    {
+      name: 'violations',
+      title: 'Contract violations',
+      help: 'contracts',
+      needs: 'contract.violation.list',
+      Page: Violations,
+    },
   ),
   { name: 'try', title: 'Try it', group: 'Try it', help: 'console', needs: 'try.call', Page: TryIt },
   ...inGroup(
     'Events',
-    { name: 'histories', title: 'Histories', help: 'durable-events', Page: Histories, One: HistoryPage },
+    {
+      name: 'histories',
+      title: 'Histories',
+      help: 'durable-events',
+      needs: 'history.list',
+      Page: Histories,
+      One: HistoryPage,
+    },
     {
       name: 'retained',
       title: 'Retained events',
@@ -174,7 +223,14 @@ const OF_REALM: Kind[] = [
   ),
   ...inGroup(
     'Consumers',
-    { name: 'consumers', title: 'Consumers', help: 'consumers', Page: Consumers, One: ConsumerPage },
+    {
+      name: 'consumers',
+      title: 'Consumers',
+      help: 'consumers',
+      needs: 'consumer.list',
+      Page: Consumers,
+      One: ConsumerPage,
+    },
     {
       name: 'dead-letters',
       title: 'Dead letters',
@@ -183,7 +239,15 @@ const OF_REALM: Kind[] = [
       Page: DeadLetters,
     },
   ),
-  { name: 'tasks', title: 'Tasks', group: 'Tasks', help: 'tasks', Page: Tasks, One: TaskPage },
+  {
+    name: 'tasks',
+    title: 'Tasks',
+    group: 'Tasks',
+    help: 'tasks',
+    needs: 'realm.task.list',
+    Page: Tasks,
+    One: TaskPage,
+  },
   ...inGroup(
     'Integrations',
     { name: 'apis', title: 'APIs', help: 'gateway', isOptional: true, Page: Apis, One: ApiPage },
@@ -203,16 +267,23 @@ const OF_REALM: Kind[] = [
       Page: MqttSessions,
       One: MqttSessionPage,
     },
-    { name: 'documents', title: 'All integrations', help: 'documents', Page: Integrations, One: KindPage },
+    {
+      name: 'documents',
+      title: 'All integrations',
+      help: 'documents',
+      needs: 'document.kinds',
+      Page: Integrations,
+      One: KindPage,
+    },
   ),
   ...inGroup(
     'Access',
-    { name: 'users', title: 'Users', help: 'logins', Page: Users, One: UserPage },
-    { name: 'groups', title: 'Groups', help: 'rights', Page: Groups, One: GroupPage },
-    { name: 'grants', title: 'Grants', help: 'rights', Page: Grants },
-    { name: 'sources', title: 'Sources', help: 'logins', Page: Sources },
+    { name: 'users', title: 'Users', help: 'logins', needs: 'user.list', Page: Users, One: UserPage },
+    { name: 'groups', title: 'Groups', help: 'rights', needs: 'group.list', Page: Groups, One: GroupPage },
+    { name: 'grants', title: 'Grants', help: 'rights', needs: 'grant.list', Page: Grants },
+    { name: 'sources', title: 'Sources', help: 'logins', needs: 'source.list', Page: Sources },
     { name: 'tickets', title: 'Tickets', help: 'tickets', needs: 'ticket.list', Page: Tickets },
-    { name: '', title: 'Realm settings', help: 'security', Page: RealmPage },
+    { name: '', title: 'Realm settings', help: 'security', needs: 'realm.get', Page: RealmPage },
   ),
 ]
 

@@ -26,17 +26,24 @@ export const Who = createContext<Viewer>({
 
 export const useWho = () => useContext(Who)
 
-/** Asks the node what it would refuse. A user who may not even ask is offered everything. */
+/** Asks the node what it would refuse. A user who gets no answer is offered everything. */
 export function useDenied(login: Login): string[] | undefined {
   const denied = useLoad(
-    async () => (await ask('session.self', [], { denied: true })).value.x_denied,
+    () =>
+      ask('session.denied').then(
+        ({ value }) => value,
+        // A node of an earlier version answers only users who have a grant on this procedure.
+        async () => (await ask('session.self', [], { denied: true })).value.x_denied,
+      ),
     [login],
   )
   return denied.value ?? (denied.failure && [])
 }
 
-/** Returns whether a procedure, such as `user.add`, is offered; without one, all is. */
-export function useMay(procedure: string | undefined): boolean {
+/** Returns a function that says whether a procedure, such as `user.add`, is offered; without one, all is. */
+export function useOffers(): (procedure: string | undefined) => boolean {
   const { denied } = useWho()
-  return !procedure || denied?.includes(procedure) === false
+  return (procedure) => !procedure || denied?.includes(procedure) === false
 }
+
+export const useMay = (procedure: string | undefined) => useOffers()(procedure)

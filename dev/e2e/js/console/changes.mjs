@@ -94,7 +94,7 @@ export async function deleteOneSource(night) {
   await night.choose('Grants');
   await night.press('Add a grant');
   await night.fill({ Role: 'sales', Match: 'prefix' }, night.dialog);
-  assert.equal((await preview(night)).at(-1), 'INS everything');
+  await until('the node has read it', async () => (await preview(night)).at(-1) === 'INS everything');
   await night.apply('Add');
   await night.sees('everything', night.main.getByRole('table'));
 }
@@ -162,16 +162,12 @@ export async function editTogetherWithoutANode(administrator) {
 }
 
 export async function editGroupLimits(night) {
-  const LIMITS = 'Limits for each member (JSON)';
-  await administer('group.add', [OFFICE, { name: 'guests' }]);
-  await night.go(`realms/${OFFICE}/groups/guests`);
-  await night.press('Edit');
-  await night.fill({ [LIMITS]: '{message_rate_per_user: 5' }, night.dialog);
-  await isRefused(night, 'Save', 'Limits: expected a JSON object.');
-  await night.fill({ [LIMITS]: '{"message_rate_per_user": 5}' }, night.dialog);
-  await night.apply('Save');
-  await night.sees('{"message_rate_per_user":5}');
-  await night.change('Edit', { [LIMITS]: '' }, 'Save');
+  const LIMIT = 'Message rate per user';
+  await night.go(`realms/${OFFICE}/groups`);
+  await night.change('Add a group', { Name: 'guests', 'Add a limit for each member': 'message_rate_per_user', [LIMIT]: '5' }, 'Add');
+  await night.follow('guests');
+  await night.sees(LIMIT);
+  await night.change('Edit', { [LIMIT]: '' }, 'Save');
   assert.equal((await administer('group.get', [OFFICE, 'guests'])).limits, undefined);
 }
 

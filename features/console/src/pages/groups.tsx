@@ -1,15 +1,16 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
-import { isObject } from '../json'
 import { FRESH, useLoad } from '../load'
-import type { Group } from '../model'
+import type { Group, GroupDocumentLimits } from '../model'
 import { Act, Change, changed, Opener } from '../parts/change'
-import { Choices, Code, parsed, Text } from '../parts/fields'
+import { Choice, Text } from '../parts/fields'
+import { callWithInherited, Inherited } from '../parts/inherited'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
+import { useOffers, useWho } from '../rights'
 import { go, to } from '../route'
-import { plain } from '../text'
-import { Granted, UserList, useGroups } from './users'
+import { labelOf, plain } from '../text'
+import { Granted, GroupChoices, UserList } from './users'
 
 export function Groups({ realm }: { realm: string }) {
   return (
@@ -25,66 +26,125 @@ export function Groups({ realm }: { realm: string }) {
         {
           title: 'Name',
           sort: 'name',
-          cell: (group: Group) => <a href={to('realms', realm, 'groups', group.name)}>{group.name}</a>,
+          cell: (group: Group) => (
+            <>
+              <a href={to('realms', realm, 'groups', group.name)}>{group.name}</a>
+              <Inherited from={group.inherited_from} at={['groups', group.name]} />
+            </>
+          ),
         },
         { title: 'Belongs to', cell: (group) => plain(group.groups) },
       ]}
-      load={(part) => call('group.list', [realm], { ...part })}
+      load={(part) => callWithInherited('group.list', [realm], { ...part })}
       name={(group) => group.name}
       empty="This realm has no groups."
     />
   )
 }
 
+/** The limits that a group can set. The compiler compares them with the node's. */
+const LIMITS = Object.keys({
+  message_rate_per_session: 0,
+  message_rate_per_user: 0,
+  byte_rate_per_session: 0,
+  byte_rate_per_user: 0,
+  sessions_per_user: 0,
+  registrations_per_session: 0,
+  registrations_per_user: 0,
+  subscriptions_per_session: 0,
+  subscriptions_per_user: 0,
+  pending_calls: 0,
+  pending_calls_per_user: 0,
+  pending_invocations: 0,
+  payload_size: 0,
+  description_size: 0,
+} satisfies Required<GroupDocumentLimits>)
+
+type TypedLimits = Record<string, string>
+
 /** Adds a group, or edits one. */
 function EditGroup({ realm, group, close }: { realm: string; group?: Group; close: () => void }) {
-  const others = useGroups(realm).filter((each) => each !== group?.name)
   const [name, setName] = useState(group?.name ?? '')
-  const [limits, setLimits] = useState(group?.limits ? JSON.stringify(group.limits) : '')
-  const [before] = useState(group ? { name, groups: group.groups, limits } : { limits })
   const [groups, setGroups] = useState(group?.groups ?? [])
-  const after = { name, groups, limits }
+  const [limits, setLimits] = useState<TypedLimits>(
+    Object.fromEntries(Object.entries(group?.limits ?? {}).map(([key, limit]) => [key, String(limit)])),
+  )
+  const [before] = useState({ name, groups, limits })
   const apply = async () => {
-    const newLimits = limits !== before.limits && {
-      limits: parsed('Limits', limits.trim() || '{}', 'a JSON object', isObject),
+    const now = group && (await call('group.get', [realm, name]))
+    const edited = changed(before.limits, limits)
+    // The node replaces all limits at once, so the edited ones join those that the group has now.
+    const merged = Object.entries({ ...now?.limits, ...edited }).filter(([, limit]) => limit !== '')
+    const changes = {
+      ...changed({ groups: before.groups }, { groups }, now),
+      ...(Object.keys(edited).length && { limits: Object.fromEntries(merged) }),
     }
-    if (!group) return ask('group.add', [realm, { name, groups, ...newLimits }])
-    const now = await call('group.get', [realm, name])
-    return ask('group.update', [realm, name, { ...changed(before, after, now), ...newLimits }])
+    return group
+      ? ask('group.update', [realm, name, changes])
+      : ask('group.add', [realm, { name, ...changes }])
   }
   return (
     <Change
       title={group ? `Edit “${group.name}”` : 'Add a group'}
       verb={group ? 'Save' : 'Add'}
-      before={before}
-      after={after}
+      before={{ name: before.name, groups: before.groups, ...before.limits }}
+      after={{ name, groups, ...limits }}
       apply={apply}
       close={close}
     >
       {!group && <Text label="Name" value={name} onInput={setName} />}
-      <Choices
+      <GroupChoices
+        realm={realm}
         label="Parent groups (their grants are inherited)"
-        of={others}
+        except={group?.name}
         value={groups}
         onChoose={setGroups}
-        empty="There are no other groups."
       />
-      <Code
-        label="Limits for each member (JSON)"
-        placeholder='{"message_rate_per_user": 100}'
-        value={limits}
-        onInput={setLimits}
-      />
+      {!useWho().login.realm && <LimitFields value={limits} onInput={setLimits} />}
     </Change>
   )
 }
 
+/** Only the master realm can change a group's limits. */
+function LimitFields({ value, onInput }: { value: TypedLimits; onInput: (limits: TypedLimits) => void }) {
+  const unset = LIMITS.filter((key) => !(key in value))
+  return (
+    <>
+      {Object.entries(value).map(([key, limit]) => (
+        <Text
+          key={key}
+          label={labelOf(key)}
+          placeholder="as in the realm"
+          value={limit}
+          onInput={(typed) => onInput({ ...value, [key]: typed })}
+          isOptional
+        />
+      ))}
+      <Choice
+        label="Add a limit for each member"
+        hint="0 means no limit."
+        of={['', ...unset.map((key): [string, string] => [key, labelOf(key)])]}
+        value=""
+        onChoose={(key) => onInput({ ...value, [key]: '' })}
+      />
+    </>
+  )
+}
+
+const limitFacts = (limits: Group['limits'] = {}, remark = '') =>
+  Object.entries(limits).map(([key, limit]): [string, string] => [
+    labelOf(key),
+    `${limit || 'no limit'}${remark}`,
+  ])
+
 export function GroupPage({ realm, name }: { realm: string; name: string }) {
-  const group = useLoad(() => call('group.get', [realm, name]), [realm, name], FRESH)
+  const group = useLoad(() => callWithInherited('group.get', [realm, name]), [realm, name], FRESH)
+  const may = useOffers()
   return (
     <>
       <Heading text={name}>
-        {group.value && (
+        <Inherited from={group.value?.inherited_from} at={['groups', name]} />
+        {group.value && !group.value.inherited_from && (
           <>
             <Opener label="Edit" does="group.update">
               {(close) => <EditGroup realm={realm} group={group.value as Group} close={close} />}
@@ -108,7 +168,8 @@ export function GroupPage({ realm, name }: { realm: string; name: string }) {
           <Facts
             of={[
               ['Belongs to', plain(value.groups)],
-              ['Limits', value.limits && plain(value.limits)],
+              ...limitFacts(value.limits),
+              ...limitFacts(value.inherited_limits, ', from the prototype'),
               ...Object.entries(value.meta).map(([key, each]): [string, string] => [key, plain(each)]),
             ]}
           />
@@ -116,10 +177,12 @@ export function GroupPage({ realm, name }: { realm: string; name: string }) {
       </Of>
       {group.value && (
         <>
-          <Granted realm={realm} name={name} kind="group" />
-          <Section title="Members">
-            <UserList realm={realm} group={name} />
-          </Section>
+          {may('group.grants') && <Granted realm={realm} name={name} kind="group" />}
+          {may('user.list') && (
+            <Section title="Members">
+              <UserList realm={realm} group={name} />
+            </Section>
+          )}
         </>
       )}
     </>

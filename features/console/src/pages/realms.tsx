@@ -81,7 +81,12 @@ export function RealmPage({ realm: uri }: { realm: string }) {
                 ['Security', security(value)],
                 ['New sessions', value.allow_connections ? 'accepted' : 'refused'],
                 ['Logins', plain(value.authmethods)],
-                ['Inherits from', value.prototype_uri ?? undefined],
+                [
+                  'Inherits from',
+                  value.prototype_uri ? (
+                    <Uri of={value.prototype_uri} href={to('realms', value.prototype_uri)} />
+                  ) : undefined,
+                ],
                 ['Single sign-on', value.sso_realm_uri ?? undefined],
                 [
                   'Sessions',

@@ -1,8 +1,9 @@
 import { useState } from 'preact/hooks'
-import { ask, call } from '../api'
+import { ask } from '../api'
 import type { Source } from '../model'
 import { Act, Change, Opener, only } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
+import { callWithInherited, Inherited } from '../parts/inherited'
 import { List } from '../parts/list'
 import { Heading } from '../parts/page'
 import { labelOf, plain } from '../text'
@@ -58,31 +59,40 @@ export function Sources({ realm }: { realm: string }) {
           { title: 'Users', sort: 'usernames', cell: (source: Source) => plain(source.usernames) },
           { title: 'Login', sort: 'authmethod', cell: (source) => source.authmethod },
           { title: 'From', sort: 'cidr', cell: (source) => from(source.cidr) },
-          { title: 'Details', cell: (source) => listed(details(source)) },
+          {
+            title: 'Details',
+            cell: (source) => (
+              <>
+                {listed(details(source))}
+                <Inherited from={source.inherited_from} at={['sources']} />
+              </>
+            ),
+          },
           {
             title: 'Change',
             isAct: true,
-            cell: (source) => (
-              <Act
-                label="Delete"
-                does="source.delete"
-                args={[realm, ...source.usernames, source.cidr, source.authmethod]}
-                keywords={{ listener: source.listener, path: source.path, exact: true }}
-                title="Delete this source?"
-                isDanger
-                before={{
-                  users: source.usernames,
-                  login: source.authmethod,
-                  from: from(source.cidr),
-                  ...details(source),
-                }}
-              >
-                <p>Open sessions stay; new ones need another source.</p>
-              </Act>
-            ),
+            cell: (source) =>
+              !source.inherited_from && (
+                <Act
+                  label="Delete"
+                  does="source.delete"
+                  args={[realm, ...source.usernames, source.cidr, source.authmethod]}
+                  keywords={{ listener: source.listener, path: source.path, exact: true }}
+                  title="Delete this source?"
+                  isDanger
+                  before={{
+                    users: source.usernames,
+                    login: source.authmethod,
+                    from: from(source.cidr),
+                    ...details(source),
+                  }}
+                >
+                  <p>Open sessions stay; new ones need another source.</p>
+                </Act>
+              ),
           },
         ]}
-        load={(part) => call('source.list', [realm], { ...part, paged: true })}
+        load={(part) => callWithInherited('source.list', [realm], { ...part, paged: true })}
         empty="This realm has no sources."
       />
     </>

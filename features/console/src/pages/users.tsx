@@ -4,11 +4,12 @@ import { FRESH, useLoad } from '../load'
 import type { Grant, User } from '../model'
 import { Act, Change, changed, Opener } from '../parts/change'
 import { Choices, Text } from '../parts/fields'
+import { callWithInherited } from '../parts/inherited'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section, Tag } from '../parts/page'
-import { useMay } from '../rights'
+import { useMay, useOffers } from '../rights'
 import { go, showing, to } from '../route'
-import { plain } from '../text'
+import { plain, sentence } from '../text'
 import { GrantTable, NewGrant } from './grants'
 import { Permission } from './may'
 import { SessionList } from './sessions'
@@ -57,15 +58,41 @@ export function UserList({ realm, group }: { realm: string; group?: string }) {
   )
 }
 
-/** Returns the names of the groups of a realm. */
-export function useGroups(realm: string): string[] {
-  const groups = useLoad(() => call('group.list', [realm], { limit: 1000 }), [realm])
+/** Offers the own and inherited groups of a realm. The chosen ones are offered even if the list is refused. */
+export function GroupChoices({
+  realm,
+  label,
+  except,
+  value,
+  onChoose,
+}: {
+  realm: string
+  label: string
+  except?: string | undefined
+  value: string[]
+  onChoose: (groups: string[]) => void
+}) {
+  const groups = useLoad(() => callWithInherited('group.list', [realm]), [realm])
+  const [first] = useState(value)
   // The group `anonymous` only sets limits, and cannot have members.
-  return groups.value?.map((group) => group.name).filter((name) => name !== 'anonymous') ?? []
+  const names = groups.value
+    ?.map(({ name }) => name)
+    .filter((name) => name !== 'anonymous' && name !== except)
+  return (
+    <>
+      <Choices
+        label={label}
+        of={[...new Set([...(names ?? []), ...first])]}
+        value={value}
+        onChoose={onChoose}
+        empty={names && `This realm has no ${except ? 'other ' : ''}groups.`}
+      />
+      {groups.failure && <p class="quiet">The groups cannot be listed: {sentence(groups.failure.message)}</p>}
+    </>
+  )
 }
 
 function NewUser({ realm, close }: { realm: string; close: () => void }) {
-  const groups = useGroups(realm)
   const [username, setUsername] = useState('')
   const [password, setPassword] = useState('')
   const [chosen, setChosen] = useState<string[]>([])
@@ -88,20 +115,14 @@ function NewUser({ realm, close }: { realm: string; close: () => void }) {
         onInput={setPassword}
         isOptional
       />
-      <Choices
-        label="Groups"
-        of={groups}
-        value={chosen}
-        onChoose={setChosen}
-        empty="This realm has no groups."
-      />
+      <GroupChoices realm={realm} label="Groups" value={chosen} onChoose={setChosen} />
     </Change>
   )
 }
 
 export function UserPage({ realm, name }: { realm: string; name: string }) {
   const user = useLoad(() => call('user.get', [realm, name]), [realm, name], FRESH)
-  const maySeeTickets = useMay('ticket.list')
+  const may = useOffers()
   return (
     <>
       <Heading text={name}>{user.value && <Acts realm={realm} user={user.value} />}</Heading>
@@ -127,14 +148,18 @@ export function UserPage({ realm, name }: { realm: string; name: string }) {
       </Of>
       {user.value && (
         <>
-          <Section title="Check a permission">
-            <Permission realm={realm} user={name} />
-          </Section>
-          <Granted realm={realm} name={name} kind="user" />
-          <Section title="Sessions">
-            <SessionList realm={realm} user={name} />
-          </Section>
-          {maySeeTickets && (
+          {may('rbac.explain') && (
+            <Section title="Check a permission">
+              <Permission realm={realm} user={name} />
+            </Section>
+          )}
+          {may('user.grants') && <Granted realm={realm} name={name} kind="user" />}
+          {may('session.list') && (
+            <Section title="Sessions">
+              <SessionList realm={realm} user={name} />
+            </Section>
+          )}
+          {may('ticket.list') && (
             <Section title="Tickets">
               <TicketList realm={realm} name={name} />
             </Section>
@@ -146,9 +171,7 @@ export function UserPage({ realm, name }: { realm: string; name: string }) {
 }
 
 const GroupLink = ({ realm, name }: { realm: string; name: string }) => (
-  <>
-    <a href={to('realms', realm, 'groups', name)}>{name}</a>{' '}
-  </>
+  <>{useMay('group.get') ? <a href={to('realms', realm, 'groups', name)}>{name}</a> : name} </>
 )
 
 function Acts({ realm, user }: { realm: string; user: User }) {
@@ -156,9 +179,11 @@ function Acts({ realm, user }: { realm: string; user: User }) {
   const label = enabled ? 'Disable' : 'Enable'
   return (
     <>
-      <a class="button" href={showing(to('why', 'trace'), { realm, user: username })}>
-        See their messages
-      </a>
+      {useMay('trace') && (
+        <a class="button" href={showing(to('why', 'trace'), { realm, user: username })}>
+          See their messages
+        </a>
+      )}
       <Opener label="Edit" does="user.update">
         {(close) => <EditUser realm={realm} user={user} close={close} />}
       </Opener>
@@ -189,7 +214,6 @@ function Acts({ realm, user }: { realm: string; user: User }) {
 }
 
 function EditUser({ realm, user, close }: { realm: string; user: User; close: () => void }) {
-  const groups = useGroups(realm)
   const [chosen, setChosen] = useState(user.groups)
   const [password, setPassword] = useState('')
   const [before] = useState({ groups: user.groups })
@@ -206,13 +230,7 @@ function EditUser({ realm, user, close }: { realm: string; user: User; close: ()
       apply={apply}
       close={close}
     >
-      <Choices
-        label="Groups"
-        of={groups}
-        value={chosen}
-        onChoose={setChosen}
-        empty="This realm has no groups."
-      />
+      <GroupChoices realm={realm} label="Groups" value={chosen} onChoose={setChosen} />
       <Text
         label="New password"
         isSecret
