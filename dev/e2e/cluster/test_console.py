@@ -1,5 +1,6 @@
 """The console in Chromium, at one of three nodes: dev/e2e/js/console has what people do there."""
 
+import contextlib
 import json
 import os
 import pathlib
@@ -19,8 +20,8 @@ SUBJECTS = sorted({path.name.removesuffix('.test.mjs') for path in FOLDER.glob('
 pytestmark = pytest.mark.skipif(not shutil.which(os.environ.get('CHROMIUM', 'chromium')), reason='no chromium')
 
 
-@pytest.fixture(scope='module')
-def run():
+@contextlib.contextmanager
+def new_nodes():
     """Gives a function that runs a file at three nodes. `silent` is a port of this test where no Kafka and no other cluster answers."""
     with Cluster('shop') as members, socket.socket() as nobody:
         nobody.bind(('127.0.0.1', 0))
@@ -52,6 +53,20 @@ def run():
             assert done.returncode == 0, done.stdout[-6000:]
 
         yield run_file
+
+
+@pytest.fixture(scope='module')
+def run():
+    with new_nodes() as run_file:
+        yield run_file
+
+
+@pytest.mark.long
+@pytest.mark.parametrize('tenant', [False, True], ids=['master', 'tenant'])
+def test_inheriting_realm(tenant):
+    """Repeats the tour in a realm with a prototype, as an administrator of the master realm or of that realm."""
+    with new_nodes() as run_file:
+        run_file('console', prototype='com.basis', tenant=tenant)
 
 
 def test_tour(run):

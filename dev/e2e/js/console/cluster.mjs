@@ -22,6 +22,13 @@ export const silent = cluster.silent;
 
 /** Each file about one subject has its own realm, because the files share the nodes. */
 export const REALM = cluster.realm ?? 'com.shop';
+
+/** Set if the realm inherits its groups, their grants and its sources. */
+const PROTOTYPE = cluster.prototype;
+
+/** Whether the realm's own administrator makes the tour. */
+export const isTenant = Boolean(cluster.tenant);
+
 export const MASTER = 'starling.master';
 export const ADMINISTRATOR = 'night';
 export const PASSWORD = 'calm and dark';
@@ -108,21 +115,31 @@ export async function found() {
   await administer('user.get', [MASTER, ADMINISTRATOR])
     .catch(() => administer('user.add', [MASTER, user(ADMINISTRATOR, 'administrators')], a, {}, `bootstrap:${bootstrapToken()}`));
   await awaitConverged();
+  const rules = {
+    authmethods: ['ticket', 'password'],
+    groups: [{ name: 'services' }, { name: LONG }],
+    sources: ['ticket', 'password'].map((authmethod) => ({ usernames: 'all', authmethod, cidr: '127.0.0.0/8' })),
+    grants: [
+      grant('services', 'com.shop.', 'wamp.call', 'wamp.register', 'wamp.publish', 'wamp.subscribe'),
+      grant(LONG, LONG, 'wamp.call'),
+    ],
+  };
+  if (PROTOTYPE) {
+    await administer('realm.create', [{ uri: PROTOTYPE, is_prototype: true, ...rules }]);
+  }
+  const own = PROTOTYPE ? { prototype_uri: PROTOTYPE, grants: [] } : rules;
   await administer('realm.create', [{
     uri: REALM,
     description: MARKUP,
-    authmethods: ['ticket', 'password'],
-    groups: [{ name: 'services' }, { name: LONG }],
+    ...own,
     users: [
       ...['orders', 'web', 'till'].map((name) => user(name, 'services')),
       { ...user(MARKUP, 'services', LONG), meta: { [MARKUP]: MARKUP } },
       user('olga'),
       user('otto'),
     ],
-    sources: ['ticket', 'password'].map((authmethod) => ({ usernames: 'all', authmethod, cidr: '127.0.0.0/8' })),
     grants: [
-      grant('services', 'com.shop.', 'wamp.call', 'wamp.register', 'wamp.publish', 'wamp.subscribe'),
-      grant(LONG, LONG, 'wamp.call'),
+      ...own.grants,
       grant('olga', 'starling.', 'wamp.call'),
       grant('otto', 'starling.session.list', 'wamp.call'),
     ],

@@ -10,15 +10,15 @@ import {
   observeThroughASubgroup, replaceNothingUnseen,
 } from './changes.mjs';
 import {
-  a, administer, ADMINISTRATOR, b, bootstrapToken, c, consoleUrl, found, join, LONG, MARKUP, MASTER, PASSWORD, REALM, silent, until,
+  a, administer, ADMINISTRATOR, b, bootstrapToken, c, consoleUrl, found, isTenant, join, LONG, MARKUP, MASTER, PASSWORD, REALM, silent, until,
 } from './cluster.mjs';
 import { readContract } from './contracts.mjs';
-import { repairDeadLetters, traceCalls, tryAsUser } from './data.mjs';
+import { findTriesInTheAuditLog, repairDeadLetters, traceCalls, tryAsUser } from './data.mjs';
 import { deleteMqttSession, editGraphqlSchema, repairWebhook } from './integrations.mjs';
 import { reloadAndShare, seeAnotherNodesAlarm, seeAStoppedNode, seeConsequences } from './operations.mjs';
 import { inspect } from './pages.mjs';
 import { followRemedies } from './remedies.mjs';
-import { browser, longStep, person, step } from './steps.mjs';
+import { browser, longStep, NEEDS_MASTER, person, step } from './steps.mjs';
 import { repairTask } from './tasks.mjs';
 import {
   browseLargeEvents, cancelTooLate, changeTheRealms, resumeAGoneWebhook, seePartialAnswers, storeOnAllNodes, traceAnAnonymousSession,
@@ -81,13 +81,18 @@ step('a stranger is refused, and whoever has the token becomes the administrator
   await until('a call crosses', () => till.session.call('com.shop.price'));
   await night.choose('Realms');
   await night.follow(REALM);
+  if (isTenant) {
+    await night.page.close();
+    night = await (await person()).logIn('olga', { realm: REALM });
+    await night.sees('till');
+  }
 });
 
 step('a reload keeps the login and the page, and scripts see no credential', () => reloadAndShare(night));
 
-longStep('an alarm of node c appears on node a, and then among the past alarms', () => seeAnotherNodesAlarm(night));
+longStep('an alarm of node c appears on node a, and then among the past alarms', () => seeAnotherNodesAlarm(night), NEEDS_MASTER);
 
-longStep('an alarm appears under its cause on another node', () => seeConsequences(night));
+longStep('an alarm appears under its cause on another node', () => seeConsequences(night), NEEDS_MASTER);
 
 longStep('the map shows that a user of node b calls a procedure of node c', async () => {
   await till.session.call('com.shop.price');
@@ -136,7 +141,7 @@ step('the session that floods is found, watched and disconnected', async (t) => 
   await night.change('Disconnect', { 'Message to the client': 'Good night.' });
   const { reason, message } = await within(60_000, web.closed, 'end of the session');
   assert.deepEqual([reason, message], ['wamp.close.killed', 'Good night.']);
-  await night.sees('3 in total');
+  await night.sees(`${isTenant ? 4 : 3} in total`); // A tenant's console has a session in the realm.
 });
 
 step('a new user is refused without a grant, and admitted with it', async () => {
@@ -182,7 +187,7 @@ step('a login that another node has refused is listed with its reason', async ()
   await inspect(night, 'logins');
   await night.fill({ 'User or address': 'ROOT' });
   await night.main.getByText(MARKUP).waitFor({ state: 'detached' });
-  await night.sees('no such user');
+  await night.sees(isTenant ? /^No / : 'no such user'); // The stranger has tried the master realm.
 });
 
 step('a consumer is made, paused, resumed, sent back and edited', async () => {
@@ -219,7 +224,9 @@ longStep('a dead letter is found from its alarm, read, replayed and processed', 
 
 step('a waiting task is found, canceled and retried', () => repairTask(night, till.session));
 
-step('calls, events and subscriptions have the chosen user\'s permissions, and are audited', () => tryAsUser(night));
+step('calls, events and subscriptions have the chosen user\'s permissions', () => tryAsUser(night));
+
+step('the audit log names who has tried them', () => findTriesInTheAuditLog(night), NEEDS_MASTER);
 
 longStep('a contract is read, its example is sent, and a violation is found', () => readContract(night));
 
@@ -290,7 +297,7 @@ step('rules for Kafka and a bridge are loaded, paused and resumed', async () => 
   assert.equal((await administer('bridge.status'))[0].state, 'paused');
   await night.change('Resume');
   await until('it is resumed', async () => (await administer('bridge.status'))[0].state !== 'paused');
-});
+}, NEEDS_MASTER);
 
 step('a long list is paged, sorted and searched by the node', async () => {
   const users = Array.from({ length: 120 }, (_, i) => ({ username: `u${1000 + i}`, groups: i % 2 ? ['odd'] : [] }));
@@ -307,15 +314,15 @@ step('a long list is paged, sorted and searched by the node', async () => {
   await night.go('realms/com.crowd/groups/odd');
   await night.press('Next');
   await night.sees('51 to 60');
-});
+}, NEEDS_MASTER);
 
-step('the page of a list outlasts Back and a reload', () => keepAListsPage(night));
+step('the page of a list outlasts Back and a reload', () => keepAListsPage(night), NEEDS_MASTER);
 
 step('Try it keeps its arguments, but not in the address', () => keepArguments(night));
 
 step('a page drops a session that has left, and marks rows that it cannot load again', () => watchASessionLeave(night));
 
-step('the menu lists the current realms', () => changeTheRealms(night));
+step('the menu lists the current realms', () => changeTheRealms(night), NEEDS_MASTER);
 
 step('each page fits, shows texts as texts, and passes the audit for people who cannot see it', async () => {
   const inRealm = [
@@ -323,15 +330,17 @@ step('each page fits, shows texts as texts, and passes the audit for people who 
     'users', `users/${encodeURIComponent(MARKUP)}`, 'groups', 'groups/services', 'grants', 'sources', 'tickets', 'users/nobody',
     'documents', 'documents/connector', 'webhooks',
   ];
+  const ofMaster = [`realms/${REALM}`, '', 'realms', 'kafka', 'kafka/shop', 'bridges', 'bridges/centre', 'documents/rabbitmq'];
   const places = [
-    `realms/${REALM}`, '', 'realms', 'kafka', 'kafka/shop', 'bridges', 'bridges/centre', 'why/losses', 'why/slow', 'documents/rabbitmq',
+    ...isTenant ? [] : ofMaster, 'why/losses', 'why/slow',
     ...inRealm.map((place) => `realms/${REALM}/${place}`),
   ];
   for (const place of places) {
     await night.go(place);
     await inspect(night, place.replace(`realms/${REALM}/`, '').replace(/%.*/, 'markup').replace(/\W+/g, '-') || 'overview');
+    assert.equal(await night.main.getByText(/You may not do this|has no (groups|grants|sources)|there is no group/).count(), 0, place);
   }
-  assert.equal(await night.menu.getByRole('link').count(), 15);
+  assert.equal(await night.menu.getByRole('link').count(), isTenant ? 10 : 15);
   await night.choose('Registrations');
   await night.follow(LONG);
   await night.sees('orders');
@@ -374,7 +383,7 @@ step('an observer sees, and is offered no change and no payload', async () => {
     await nina.sees('You may not do this:');
   }
   await nina.page.close();
-});
+}, NEEDS_MASTER);
 
 step('the administrator of a realm sees that realm only, and a user what is granted', async () => {
   const olga = await (await person()).logIn('olga', { realm: REALM });
@@ -389,7 +398,7 @@ step('the administrator of a realm sees that realm only, and a user what is gran
 
   const otto = await (await person()).logIn('otto', { realm: REALM });
   await otto.sees('till');
-  await otto.choose('Users');
+  await otto.go(`realms/${REALM}/users`);
   await otto.sees('You may not do this:');
   await otto.go('why/trace?user=till');
   await otto.sees('You may not do this:');
@@ -442,7 +451,7 @@ longStep('it works with a ticket below a path of a proxy, and says so when the n
   await far.press('Try again');
   await far.sees(REALM);
   await far.page.close();
-});
+}, NEEDS_MASTER);
 
 step('a page of another site can neither show the console nor use its administration', async () => {
   const site = await serve((_, answer) => answer.setHeader('Content-Type', 'text/html').end(`<iframe src="${consoleUrl}/"></iframe>`));
@@ -460,8 +469,7 @@ step('a page of another site can neither show the console nor use its administra
 
 longStep('what was made is deleted', async () => {
   const things = [
-    ['kafka/shop', 'There are no rules.'],
-    ['bridges/centre', 'There are no bridges.'],
+    ...isTenant ? [] : [['kafka/shop', 'There are no rules.'], ['bridges/centre', 'There are no bridges.']],
     [`realms/${REALM}/apis/shop`, 'This realm has no APIs.'],
     [`realms/${REALM}/consumers/billing`, 'This realm has no consumers.'],
   ];
@@ -478,21 +486,21 @@ longStep('what was made is deleted', async () => {
   assert.deepEqual((await night.rows()).map(([topic]) => topic), ['com.shop.invoices', 'com.shop.invoices_failed']);
 });
 
-step('an edit keeps the groups that another administrator has changed', () => keepAnothersChange(night));
+step('an edit keeps the groups that another administrator has changed', () => keepAnothersChange(night), NEEDS_MASTER);
 
-step('a new document replaces none, and an edit neither renames nor revives one', () => replaceNothingUnseen(night));
+step('a new document replaces none, and an edit neither renames nor revives one', () => replaceNothingUnseen(night), NEEDS_MASTER);
 
-longStep('one of three similar sources is deleted, and a grant on everything says so', () => deleteOneSource(night));
+longStep('one of three similar sources is deleted, and a grant on everything says so', () => deleteOneSource(night), NEEDS_MASTER);
 
-longStep('the limits of a group are set and removed', () => editGroupLimits(night));
+longStep('the limits of a group are set and removed', () => editGroupLimits(night), NEEDS_MASTER);
 
-longStep('an exact and a prefix rule have their own pages, and a deletion shows both', () => distinguishRulesWithOneName(night));
+longStep('an exact and a prefix rule have their own pages, and a deletion shows both', () => distinguishRulesWithOneName(night), NEEDS_MASTER);
 
-longStep('the node decides who may log in, and what an open realm allows', () => askTheNode(night));
+longStep('the node decides who may log in, and what an open realm allows', () => askTheNode(night), NEEDS_MASTER);
 
-longStep('an observer through a subgroup is offered no change and no tickets', observeThroughASubgroup);
+longStep('an observer through a subgroup is offered no change and no tickets', observeThroughASubgroup, NEEDS_MASTER);
 
-longStep('the master realm cannot be closed', () => keepTheMasterRealmOpen(night));
+longStep('the master realm cannot be closed', () => keepTheMasterRealmOpen(night), NEEDS_MASTER);
 
 step('a refusal offers its remedy', () => followRemedies(night, till.session));
 
@@ -502,14 +510,14 @@ longStep('a task is opened by its short id, and a late cancellation says so', ()
 
 longStep('a webhook that a 410 has paused is resumed, and its last error has a time', () => resumeAGoneWebhook(night, till.session));
 
-longStep('an anonymous session links to no user, and a trace finds it by a prefix', () => traceAnAnonymousSession(night));
+longStep('an anonymous session links to no user, and a trace finds it by a prefix', () => traceAnAnonymousSession(night), NEEDS_MASTER);
 
-longStep('a login link leaves the address bar on any host', followLoginLinks);
+longStep('a login link leaves the address bar on any host', followLoginLinks, NEEDS_MASTER);
 
 longStep('events are stored on every node', storeOnAllNodes);
 
-longStep('a stopped node is not shown as ready, and a logout outlasts a reload', () => seeAStoppedNode(night));
+longStep('a stopped node is not shown as ready, and a logout outlasts a reload', () => seeAStoppedNode(night), NEEDS_MASTER);
 
-longStep('with a node down, partial answers say so, and missing replicas are not green', seePartialAnswers);
+longStep('with a node down, partial answers say so, and missing replicas are not green', seePartialAnswers, NEEDS_MASTER);
 
-longStep('without node c, two administrators edit one user, and delete a realm that has users', () => editTogetherWithoutANode(ADMINISTRATOR));
+longStep('without node c, two administrators edit one user, and delete a realm that has users', () => editTogetherWithoutANode(ADMINISTRATOR), NEEDS_MASTER);

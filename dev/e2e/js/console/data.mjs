@@ -1,7 +1,7 @@
 // Steps in which the administrator reads and sends messages.
 import assert from 'node:assert/strict';
 import { Inbox } from '../lib/wait.mjs';
-import { administer, ADMINISTRATOR, b, c, join, MARKUP, REALM, until, wampError } from './cluster.mjs';
+import { administer, ADMINISTRATOR, b, c, isTenant, join, MARKUP, REALM, until, wampError } from './cluster.mjs';
 import { inspect } from './pages.mjs';
 
 const INVOICES = 'com.shop.invoices';
@@ -29,8 +29,10 @@ export async function repairDeadLetters(night, publisher) {
     await until('the history takes an event', () => publisher.publish(INVOICES, [invoice], {}, { acknowledge: true }));
   }
 
-  await night.choose('Alarms');
-  await night.follow('Dead letters');
+  await night.choose(isTenant ? 'Dead letters' : 'Alarms');
+  if (!isTenant) {
+    await night.follow('Dead letters');
+  }
   await night.follow('books');
   await night.sees('no account for', night.problem);
   await inspect(night, 'consumer-failed');
@@ -104,7 +106,10 @@ export async function tryAsUser(night) {
   await night.choose('Retained events');
   await night.sees(BIG, await night.expand('com.shop.stock.tea'));
   await inspect(night, 'retained');
+  leave();
+}
 
+export async function findTriesInTheAuditLog(night) {
   await night.choose('Audit log');
   await night.fill({ 'Search entries': 'try.call' });
   await until('both calls are listed', async () => (await night.rows()).length === 2);
@@ -114,7 +119,6 @@ export async function tryAsUser(night) {
   ]);
   await night.expand('as otto');
   await inspect(night, 'audit');
-  leave();
 }
 
 export async function traceCalls(night, caller) {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { launch } from '../lib/browser.mjs';
-import { ADMINISTRATOR, found, leaveAll, REALM } from './cluster.mjs';
+import { ADMINISTRATOR, found, isTenant, leaveAll, REALM } from './cluster.mjs';
 import { Person } from './person.mjs';
 
 const people = [];
@@ -33,8 +33,8 @@ export async function begin() {
 }
 
 /** A step that fails prints the page's text, and the later steps are skipped. */
-export function step(name, act) {
-  test(name, async (t) => {
+export function step(name, act, skip = false) {
+  test(name, { skip }, async (t) => {
     if (hasFailed) {
       t.skip('an earlier step has failed');
       return;
@@ -52,3 +52,6 @@ export function step(name, act) {
 
 /** A step that only the long tier runs. No ordinary step may depend on it. */
 export const longStep = process.env.STARLING_E2E_SMALL ? () => {} : step;
+
+/** The last argument of a step that a tenant's administrator cannot do. */
+export const NEEDS_MASTER = isTenant && 'it needs the master realm';
