@@ -13,7 +13,7 @@ import { Failure, PageWarnings } from './parts/page'
 import { locate, pageOf } from './places'
 import { logOutAtProvider } from './providers'
 import { useDenied, Who } from './rights'
-import { usePlace } from './route'
+import { here, usePlace, useRealmOfPage } from './route'
 import { TopBar } from './topbar'
 
 const REALMS_MAX = 1000
@@ -39,6 +39,15 @@ export function App() {
   // This must happen before the pages' effects send their first requests.
   useMemo(() => actAs(login, (refusal) => leave(`You have been logged out: ${refusal.message}.`)), [login])
 
+  // The address can be the previous user's, and a tenant can open only the pages of their own realm.
+  const enter = (who: Login) => {
+    const [root, realm] = here().segments
+    if (who.realm && root !== 'why' && (root !== 'realms' || realm !== who.realm)) {
+      location.replace('#/')
+    }
+    setLogin(who)
+  }
+
   const isFollowingLink = useLoginLink(setLogin, (refusal) => {
     setReason(`The link has not logged you in: ${refusal.message}.`)
     setLogin(undefined)
@@ -48,7 +57,7 @@ export function App() {
     return null
   }
   if (!login) {
-    return <LoginPage reason={reason} onLogin={setLogin} />
+    return <LoginPage reason={reason} onLogin={enter} />
   }
   if (login.user === BOOTSTRAP) {
     return <FirstPage login={login} onLogin={setLogin} />
@@ -69,8 +78,9 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
   )
   const denied = useDenied(login)
   const [last, setLast] = useState(login.realm)
-  if (located.realm && located.realm !== last) {
-    setLast(located.realm)
+  const named = useRealmOfPage()
+  if (!login.realm && named && named !== last) {
+    setLast(named)
   }
   const all = realms.value ?? []
   const isDeleted = all.length > 0 && all.length < REALMS_MAX && !all.includes(last)

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { Logo } from './parts/logo'
 import { type Group, type Located, MENU, pagesOf } from './places'
 import { useOffers, useWho } from './rights'
-import { go, to } from './route'
+import { go, showing, to, useRealmOfPage } from './route'
 
 interface Item {
   href: string
@@ -93,6 +93,7 @@ export function Tabs({ located: { entry, rest } }: { located: Located }) {
   const { integrations } = useWho()
   const may = useOffers()
   const offered = useOfferedPages()
+  const scope = useRealmOfPage()
   if (!entry) {
     return null
   }
@@ -100,12 +101,13 @@ export function Tabs({ located: { entry, rest } }: { located: Located }) {
   const used =
     integrations.value?.filter(({ isUsed, href, needs }) => may(needs) && (isUsed || href === here)) ?? []
   const tabs = [...offered(entry.group), ...(entry.group === 'Integrations' ? used : [])]
+  const inScope = (href: string) => (href.startsWith(to('why')) ? showing(href, { realm: scope }) : href)
   return (
     tabs.length > 1 && (
       <nav class="page-tabs" aria-label={entry.group}>
         <ul>
           {tabs.map((tab) => (
-            <Link key={tab.href} {...tab} isCurrent={tab.href === here} />
+            <Link key={tab.href} {...tab} href={inScope(tab.href)} isCurrent={tab.href === here} />
           ))}
         </ul>
       </nav>
