@@ -91,6 +91,19 @@ class MissingHashesTest extends NodeCommands {
   }
 
   @Test
+  void aNewSourceNamesOnlyTheUsersThatItAdmits() throws IOException {
+    String bob = "{username: bob, password: open sesame}";
+    apply("{uri: com.shop, authmethods: [wamp-scram], users: [" + ANN + ", " + bob + "]}");
+    addWampCra("com.shop");
+
+    done("source", "add", "com.shop", "--user=all", "--auth=wamp-scram");
+    assertThat(run("source", "add", "com.shop", "--user=ann", "--auth=wampcra").err())
+        .contains(WARNING);
+    assertThat(run("source", "add", "com.shop", "--user=all", "--auth=wampcra").err())
+        .contains("no hash for wampcra: ann, bob;");
+  }
+
+  @Test
   void aPrototypeNamesTheUsersOfItsRealms() throws IOException {
     apply("{uri: com.base, is_prototype: true, authmethods: [wamp-scram], " + SOURCES + "}");
     apply("{uri: com.shop, prototype_uri: com.base, users: [" + ANN + "]}");
