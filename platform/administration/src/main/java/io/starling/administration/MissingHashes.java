@@ -102,9 +102,16 @@ record MissingHashes(Changes changes) {
   }
 
   private Stream<String> withHeirs(SecurityDirectory directory, Uri uri) {
-    return Stream.ofNullable(directory.realm(uri))
-        .flatMap(realm -> affected(directory, realm))
-        .flatMap(realm -> warnings(realm).stream());
+    Realm realm = directory.realm(uri);
+    if (realm == null) {
+      return Stream.empty();
+    }
+    Stream<Realm> affected =
+        realm.definition().prototype()
+            ? directory.realms().stream()
+                .filter(heir -> Objects.equals(uri, heir.definition().prototypeUri()))
+            : Stream.of(realm);
+    return affected.flatMap(each -> warnings(each).stream());
   }
 
   /** Warns of the users whom new sources admit. A source for one user visits no other user. */
@@ -119,12 +126,5 @@ record MissingHashes(Changes changes) {
       Stream<User> named = added.stream().map(source -> realm.user(source.username()));
       call.remark(warnings(realm, named.filter(Objects::nonNull)));
     }
-  }
-
-  private static Stream<Realm> affected(SecurityDirectory directory, Realm realm) {
-    return realm.definition().prototype()
-        ? directory.realms().stream()
-            .filter(heir -> realm.uri().equals(heir.definition().prototypeUri()))
-        : Stream.of(realm);
   }
 }
