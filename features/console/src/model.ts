@@ -2680,6 +2680,7 @@ export type TraceLine = {
   to_authid?: string
   to_session?: number
   type?: string
+  unreachable?: boolean
   uri?: string | null
 }
 
