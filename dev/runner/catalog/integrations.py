@@ -48,6 +48,15 @@ TOOLS: list[Tool] = [
         'bench/graphql_subscribers.py', 'Cost of an event to 100 GraphQL subscribers, compared with WAMP subscribers',
         Smallest('feature-benchmarks', '--records 1 --events 2', minutes=0.5, needs=[NODE, LIBRARIES])),
     Script(
+        'bench/graphql_queries.py', 'Cost of a GraphQL query, compared with the same WAMP calls',
+        Smallest('feature-benchmarks', '--records 2 --queries 2', minutes=0.5, needs=[NODE, LIBRARIES])),
+    Script(
+        'bench/forward_cookie.py', 'Cost of a forwarded request with an OpenID cookie, compared with nginx',
+        Smallest('feature-benchmarks', '--records 2 --cookies 3 --megabytes 0.1', minutes=0.5, needs=[NODE, LIBRARIES, NPM, program('nginx')])),
+    Script(
+        'bench/webhooks.py', 'CPU time per event through a webhook, compared with a Java loop',
+        Smallest('feature-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, LIBRARIES]), needs_jdk=True),
+    Script(
         'scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library',
         Smallest('protocol-trials', 'examples webhooks', minutes=5, variables='EXAMPLES=^petstore.json', needs=[NODE, NPM])),
     Script(
