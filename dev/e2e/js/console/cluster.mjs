@@ -141,6 +141,8 @@ export async function found() {
     grants: [
       ...own.grants,
       grant('olga', 'starling.', 'wamp.call'),
+      // A tenant's administrator can create a consumer only with the permissions that it uses.
+      ...isTenant ? [grant('olga', '', 'wamp.call', 'wamp.register', 'wamp.publish', 'wamp.subscribe')] : [],
       grant('otto', 'starling.session.list', 'wamp.call'),
     ],
   }]);
