@@ -7,6 +7,7 @@ import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
 import io.starling.administration.backup.CombinedArchive;
 import io.starling.administration.backup.EventArchive;
+import io.starling.router.port.Access;
 import io.starling.router.port.GrantRule;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Origin;
@@ -17,6 +18,8 @@ import io.starling.router.port.Services;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.FairPool;
 import io.starling.security.authorization.ProtectedProcedures;
+import io.starling.security.authorization.Question;
+import io.starling.security.authorization.Subjects;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.IneffectiveLogins;
@@ -30,6 +33,7 @@ import io.starling.security.model.Permission;
 import io.starling.security.ticket.Tickets;
 import io.starling.store.StoreException;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -625,8 +629,13 @@ public final class AdminProcedures implements Services {
 
   private boolean administers(AdminProcedure procedure, Realm own, ServiceCall call) {
     try {
-      checkPermission(procedure, Uri.of(OURS + procedure.name()), own, call);
-      return procedure.scope() != Scope.OWN || context.mayForOthers(call);
+      Uri uri = Uri.of(OURS + procedure.name());
+      checkPermission(procedure, uri, own, call);
+      Question question = new Question(Permission.CALL, uri, MatchPolicy.EXACT);
+      return procedure.scope() != Scope.OWN
+          || (context.mayForOthers(call)
+              && Subjects.decide(own, protection, call.principal().rights(), question)
+                  != Access.DENY);
     } catch (AdminException _) {
       return false;
     }
