@@ -1,7 +1,7 @@
 // A page shows the state that the node reports, and offers only the changes that this state allows.
 import assert from 'node:assert/strict';
 import { a, administer, awaitConverged, join, REALM, until, wampError } from './cluster.mjs';
-import { begin, longStep, person, step } from './steps.mjs';
+import { begin, longStep, NEEDS_MASTER, person, step } from './steps.mjs';
 
 let night;
 let session;
@@ -54,7 +54,7 @@ longStep('tasks that are all held can only be released together', async () => {
 longStep('the replicas of tasks are counted in log entries', async () => {
   await night.go('replicas');
   await night.sees(/\d log entr/, night.main.getByRole('row').filter({ hasText: 'task queue' }).filter({ hasText: REALM }));
-});
+}, NEEDS_MASTER);
 
 longStep("a webhook's signing key is rotated", async () => {
   const webhook = { name: 'partner', topic: 'com.shop.sent', url: `http://${a['admin-http']}/hooks` };
