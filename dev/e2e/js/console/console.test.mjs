@@ -238,6 +238,7 @@ step('an API is loaded and edited, and nobody overwrites what they have not seen
     name,
     realm_uri: REALM,
     versions: { '1.0': { base_path: '/api', paths: { [path]: { get: { action: { type: 'wamp_call', procedure: 'com.shop.price' } } } } } },
+    ...isTenant && { confined: true }, // The node adds it to a tenant's API.
   });
   await night.chooseUnused('APIs');
   await night.press('Load an API');
