@@ -14,7 +14,9 @@ RULES = {
     'id': 'bench',
     'subscriptions': [{
         'match': {'realm': REALM, 'topic': 'bridge.out'},
-        'action': {'topic': 'bridge.out', 'key': '{{event.args |> head |> get(customer)}}', 'value': '{{event.args |> head}}'}}],
+        'action': {
+            'topic': 'bridge.out', 'key': '{{event.args |> head |> get(customer)}}', 'value': '{{event.args |> head}}',
+            'options': {'acknowledge': True}}}],  # Otherwise, events also go to the spool whenever the machine stalls for 100 ms.
     'consumers': [{'topics': ['bridge.in'], 'start': 'earliest', 'action': {'realm': REALM, 'topic': 'bridge.in'}}],
 }
 

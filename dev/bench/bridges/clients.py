@@ -26,7 +26,7 @@ class TopicClient:
             RawSocket.frame(b'[%d,%d,{"acknowledge":true},"%s",[%s]]' % (PUBLISH, self._session.next(), self._topic, order)) for order in burst.orders))
         for _ in burst.orders:
             answer = self._read()
-            assert answer.startswith(b'[%d,' % PUBLISHED), answer
+            assert answer.startswith(b'[%d,' % PUBLISHED) or b'starling.error.deferred' in answer, answer  # A deferred event still arrives.
 
     def expect(self, burst: Burst) -> None:
         """Fails unless the next events are the orders, unchanged and in order."""
