@@ -1,7 +1,6 @@
 import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,24 +35,18 @@ final class KafkaTrial {
   }
 
   public static void main(String[] args) throws Exception {
-    switch (args[0]) {
-      case "produce" -> bareProducer(args[1], Integer.parseInt(args[2]));
-      case "consume" -> bareConsumer(args[1], Integer.parseInt(args[2]));
-      default -> {
-        BrokerAndNodes machines = new BrokerAndNodes(Path.of(args[0]), args[1], args[2]);
-        Runtime.getRuntime().addShutdownHook(new Thread(machines::end));
-        KafkaTrial trial = new KafkaTrial(machines);
-        int amount = Integer.parseInt(args[4]);
-        switch (args[3]) {
-          case "load" -> trial.load(amount);
-          case "backlog" -> trial.backlog(amount);
-          case "outage" -> trial.outage(amount);
-          case "takeover" -> trial.takeover(amount);
-          default -> throw new IllegalArgumentException("no trial " + args[3]);
-        }
-        System.exit(0);
-      }
+    BrokerAndNodes machines = new BrokerAndNodes(Path.of(args[0]), args[1], args[2]);
+    Runtime.getRuntime().addShutdownHook(new Thread(machines::end));
+    KafkaTrial trial = new KafkaTrial(machines);
+    int amount = Integer.parseInt(args[4]);
+    switch (args[3]) {
+      case "load" -> trial.load(amount);
+      case "backlog" -> trial.backlog(amount);
+      case "outage" -> trial.outage(amount);
+      case "takeover" -> trial.takeover(amount);
+      default -> throw new IllegalArgumentException("no trial " + args[3]);
     }
+    System.exit(0);
   }
 
   // ---------------------------------------------------------------------------- what arrives
@@ -198,50 +191,6 @@ final class KafkaTrial {
                 json(i % KEYS, i / KEYS)));
   }
 
-  private static long ownMicros() {
-    return ((com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
-            .getProcessCpuTime()
-        / 1000;
-  }
-
-  private static void bareProducer(String address, int count) {
-    long before = ownMicros();
-    try (KafkaProducer<byte[], byte[]> producer = producer(address)) {
-      for (int i = 0; i < count; i++) {
-        write(producer, "bare", i);
-      }
-    }
-    System.out.println(ownMicros() - before);
-  }
-
-  private static void bareConsumer(String address, int count) {
-    long before = ownMicros();
-    int read = 0;
-    try (KafkaConsumer<byte[], byte[]> consumer = consumer(address, "bare")) {
-      consumer.subscribe(List.of("bare"));
-      while (read < count) {
-        read += consumer.poll(Duration.ofMillis(200)).count();
-      }
-    }
-    System.out.println(ownMicros() - before);
-  }
-
-  private double bareMicros(String what, int count) throws Exception {
-    Process other =
-        new ProcessBuilder(
-                BrokerAndNodes.java(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Path.of("dev/scripts/KafkaTrial.java").toString(),
-                what,
-                machines.brokerAddress(),
-                Integer.toString(count))
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    String told = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    return Long.parseLong(told.substring(told.lastIndexOf('\n') + 1)) / (double) count;
-  }
-
   // ---------------------------------------------------------------------------- the trials
 
   /** The CPU time for records that wait in Kafka. The first half warms the node up. */
@@ -281,40 +230,22 @@ final class KafkaTrial {
         (machines.nodeSeconds() - before) * 1e6 / rest);
   }
 
-  /** Events and records, each way with a restart of the broker in the middle, and their costs. */
+  /** Events and records, each way with a restart of the broker in the middle. */
   private void load(int count) throws Exception {
     machines.startBroker();
     machines.startNodes(1);
     WampClient client = machines.connect(0);
-    int warmUp = Math.min(100_000, count / 2);
-    publish(client, 0, warmUp, 0);
-
-    double before = machines.nodeSeconds();
-    publish(client, warmUp, count, 0);
-    Tally calm = readOut(count);
-    double out = (machines.nodeSeconds() - before) * 1e6 / (count - warmUp);
-    calm.print("to Kafka", count);
-    System.out.printf(
-        "          %.1f us of the node's processor for a record; a bare producer: %.1f us%n",
-        out, bareMicros("produce", count));
+    publish(client, 0, count, 0);
+    readOut(count).print("to Kafka", count);
 
     Tally heard = new Tally();
     subscribe(client, heard);
     try (KafkaProducer<byte[], byte[]> producer = producer(machines.brokerAddress())) {
-      for (int i = 0; i < warmUp; i++) {
-        write(producer, "in", i);
-      }
-      await(heard, warmUp);
-      before = machines.nodeSeconds();
-      for (int i = warmUp; i < count; i++) {
+      for (int i = 0; i < count; i++) {
         write(producer, "in", i);
       }
       await(heard, count);
-      double in = (machines.nodeSeconds() - before) * 1e6 / (count - warmUp);
       heard.print("from", count);
-      System.out.printf(
-          "          %.1f us of the node's processor for a record; a bare consumer: %.1f us%n",
-          in, bareMicros("consume", count));
 
       Thread restart = restartSoon();
       publish(client, count, 2 * count, 0);
