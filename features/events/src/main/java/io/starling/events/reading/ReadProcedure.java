@@ -221,7 +221,7 @@ public final class ReadProcedure {
     }
     Start start =
         last > 0
-            ? beforeLast(topic, last, end)
+            ? beforeLast(topic, last, end, call.flagKeyword("one_page"))
             : Start.of(Objects.requireNonNullElse(after, "earliest"));
     if (start == null) {
       throw AdminException.invalid("after: " + Start.FORMS);
@@ -232,9 +232,10 @@ public final class ReadProcedure {
   /**
    * Histories are read forwards only, so this searches ever longer periods before the end.
    *
-   * @return a position only if there are earlier events
+   * @param isOnePage whether to return a position only if there are earlier events. Proving that
+   *     there are none takes a search of the whole history
    */
-  private Start beforeLast(Topic topic, long count, End end) {
+  private Start beforeLast(Topic topic, long count, End end, boolean isOnePage) {
     for (long period = 1_000; ; period *= WIDENING) {
       Instant since = Instant.ofEpochMilli(Math.max(0, end.millis - period));
       Deque<Place> places = new ArrayDeque<>();
@@ -249,7 +250,7 @@ public final class ReadProcedure {
           scan.advance();
         }
       }
-      if (hasEarlier) {
+      if (hasEarlier || (!isOnePage && places.size() == count)) {
         return new Start.After(places.getFirst());
       }
       if (period > end.millis) {
