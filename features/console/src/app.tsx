@@ -13,7 +13,7 @@ import { Failure, PageWarnings } from './parts/page'
 import { locate, pageOf } from './places'
 import { logOutAtProvider } from './providers'
 import { useDenied, Who } from './rights'
-import { here, usePlace, useRealmOfPage } from './route'
+import { here, realmOfPage, usePlace, useRealmOfPage } from './route'
 import { TopBar } from './topbar'
 
 const REALMS_MAX = 1000
@@ -41,8 +41,8 @@ export function App() {
 
   // The address can be the previous user's, and a tenant can open only the pages of their own realm.
   const enter = (who: Login) => {
-    const [root, realm] = here().segments
-    if (who.realm && root !== 'why' && (root !== 'realms' || realm !== who.realm)) {
+    const realm = realmOfPage() || (here().segments[0] === 'why' ? who.realm : '')
+    if (who.realm && realm !== who.realm) {
       location.replace('#/')
     }
     setLogin(who)
