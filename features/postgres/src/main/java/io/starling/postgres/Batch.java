@@ -32,6 +32,9 @@ final class Batch {
   /** Why the first pending row has to wait; null if no row was refused. */
   @Nullable String refusal;
 
+  /** Whether a pending row did not fit in memory. */
+  private boolean isFull;
+
   /** Takes as many rows as fit in memory, and sets aside those that can never fit. */
   Batch(List<Table.Size> pending, long messageSize, long itemLimit) {
     for (Table.Size row : pending) {
@@ -44,6 +47,7 @@ final class Batch {
         ids.add(row.id());
         memory += needed;
       } else {
+        isFull = true;
         break;
       }
     }
@@ -51,6 +55,16 @@ final class Batch {
 
   void setAside(long id, String cause) {
     errors.put(id, cause.substring(0, Math.min(cause.length(), ERROR_LENGTH_MAX)));
+  }
+
+  /**
+   * Returns how many rows the next batch should lock. The number shrinks after a refusal, so that a
+   * rate limit does not refuse whole batches. It also shrinks while rows are large, because the
+   * database writes a lock even for a row that does not fit.
+   */
+  int nextRowsMax(int rowsMax) {
+    int accepted = isFull ? Math.max(rowsMax / 2, ids.size() + 1) : 2 * rowsMax;
+    return Math.clamp(refusal == null ? accepted : done.size() / 2, 1, ROWS_MAX);
   }
 
   boolean hasProgress() {

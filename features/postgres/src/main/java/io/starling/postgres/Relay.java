@@ -66,8 +66,6 @@ final class Relay implements Job {
   private final Thread thread = Thread.ofVirtual().name("starling-postgres").unstarted(this::run);
   private final Backoff.Retries retries = BACKOFF.start(new Random());
   private long nextCount = System.nanoTime();
-
-  /** Shrinks after a refusal, so that a rate limit does not refuse whole batches. */
   private int rowsMax = Batch.ROWS_MAX;
 
   /** Whether the last transaction owned the table, and found it empty. */
@@ -296,8 +294,7 @@ final class Relay implements Job {
       }
     }
     commit(table, batch);
-    rowsMax =
-        Math.clamp(batch.refusal == null ? 2L * rowsMax : batch.done.size() / 2, 1, Batch.ROWS_MAX);
+    rowsMax = batch.nextRowsMax(rowsMax);
 
     if (batch.refusal != null && !batch.hasProgress()) {
       return blocked(batch.refusal);

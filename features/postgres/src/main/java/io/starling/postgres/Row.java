@@ -16,22 +16,21 @@ import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.serializer.Serializer;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A row of an outbox table.
- *
- * @param arguments the JSON of {@code args} and {@code kwargs}, as at the end of a WAMP message
- */
+/** A row of an outbox table. Its {@code args} and {@code kwargs} are JSON in UTF-8. */
 public record Row(
     long id,
     String key,
     String action,
     String topic,
-    ByteBuffer arguments,
+    @Nullable ByteBuffer args,
+    @Nullable ByteBuffer kwargs,
     @Nullable String receivers,
     long revision,
     @Nullable String traceparent) {
@@ -50,9 +49,16 @@ public record Row(
   Payload payload(Serializer json) {
     String before = isTask() ? ",[" + Json.write(topic) : "";
     String after = isTask() ? "]," + Json.write(Map.of("key", key)) : "";
-    ByteBuf result =
-        Unpooled.copiedBuffer(
-            UTF_8.encode("[50,1,{}" + before), arguments, UTF_8.encode(after + "]"));
+    List<ByteBuffer> parts = new ArrayList<>();
+    parts.add(UTF_8.encode("[50,1,{}" + before));
+    if (args != null || kwargs != null) {
+      Collections.addAll(parts, UTF_8.encode(","), args == null ? UTF_8.encode("[]") : args);
+    }
+    if (kwargs != null) {
+      Collections.addAll(parts, UTF_8.encode(","), kwargs);
+    }
+    parts.add(UTF_8.encode(after + "]"));
+    ByteBuf result = Unpooled.copiedBuffer(parts.toArray(ByteBuffer[]::new));
     return json.read(result).payload();
   }
 

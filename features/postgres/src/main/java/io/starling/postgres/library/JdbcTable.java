@@ -176,8 +176,7 @@ final class JdbcTable implements Table {
   public List<Row> read(List<Long> ids) throws IOException {
     return query(
         """
-        SELECT id, key, action, topic, receivers, revision, traceparent,
-          coalesce(',' || coalesce(args::text, '[]') || ',' || kwargs, ',' || args, '') AS arguments
+        SELECT id, key, action, topic, receivers, revision, traceparent, args, kwargs
         FROM {table} WHERE id = ANY(?) ORDER BY id
         """,
         row ->
@@ -186,11 +185,16 @@ final class JdbcTable implements Table {
                 row.getString("key"),
                 row.getString("action"),
                 row.getString("topic"),
-                ByteBuffer.wrap(row.getBytes("arguments")),
+                json(row.getBytes("args")),
+                json(row.getBytes("kwargs")),
                 row.getString("receivers"),
                 row.getLong("revision"),
                 row.getString("traceparent")),
         array(ids));
+  }
+
+  private static @Nullable ByteBuffer json(byte @Nullable [] column) {
+    return column == null ? null : ByteBuffer.wrap(column);
   }
 
   @Override
