@@ -5,6 +5,7 @@ import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
 import io.starling.router.port.UriPatterns;
 import io.starling.router.realm.ReservedUris;
+import io.starling.wamp.message.Event;
 import io.starling.wamp.uri.Uri;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ record TraceFilter(
     return (realm == null || realm.equals(passage.realm().text()))
         && (uri == null
             || (passage.uri() != null && UriPatterns.matchesGlob(uri, passage.uri().text())))
-        && (passage.from().equals(Party.UNKNOWN) || isOfParty(passage))
+        && (mayLearnSender(passage) || isOfParty(passage))
         && !isOfTrace(passage);
   }
 
@@ -53,6 +54,12 @@ record TraceFilter(
     return (user == null || isOf(passage, party -> party.authid().equals(user)))
         && (session == 0 || isOf(passage, party -> party.session() == session))
         && (address == null || isOf(passage, party -> address.equals(party.address())));
+  }
+
+  /** The requester finds an event's publisher by the publication id, which MQTT groups lack. */
+  private static boolean mayLearnSender(Passage passage) {
+    return passage.from().equals(Party.UNKNOWN)
+        && !(passage.message() instanceof Event event && event.publication() == 0);
   }
 
   /** Excludes trace calls, which would otherwise feed the trace endlessly. */

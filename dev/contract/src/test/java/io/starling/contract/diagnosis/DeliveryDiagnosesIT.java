@@ -81,6 +81,7 @@ class DeliveryDiagnosesIT extends WithDrivers {
     private final Receiver receiver;
     private final boolean isRetained;
     private final List<Map<?, ?>> lines = new CopyOnWriteArrayList<>();
+    private final List<Map<?, ?>> linesOfStranger = new CopyOnWriteArrayList<>();
     private int sent;
 
     Way(Driver driver, Tenant tenant) throws IOException {
@@ -90,20 +91,21 @@ class DeliveryDiagnosesIT extends WithDrivers {
       this.isRetained = driver instanceof LiveMapDriver;
       publish(Receivers.ALL);
       tenant.await().until(() -> inbox.numbers().contains(0));
-      startTrace();
+      startTrace(Map.of("user", "stranger"), linesOfStranger);
+      startTrace(Map.of("payload", true), lines);
     }
 
-    private void startTrace() {
+    private void startTrace(Map<String, ?> keywords, List<Map<?, ?>> seen) {
       CompletableFuture<?> started = new CompletableFuture<>();
       WampClient administrator = tenant.administrator();
       CompletableFuture<?> trace =
           administrator.call(
               CallRequest.to("starling.trace")
                   .withArgs(REALM)
-                  .withKwargs(Map.of("payload", true))
+                  .withKwargs(keywords)
                   .withProgress(
                       part -> {
-                        part.args().forEach(line -> lines.add((Map<?, ?>) line));
+                        part.args().forEach(line -> seen.add((Map<?, ?>) line));
                         started.complete(null);
                       }));
       tenant.beforeDeletion(() -> trace.cancel(true));
@@ -132,6 +134,7 @@ class DeliveryDiagnosesIT extends WithDrivers {
         receiver.reconnect();
         awaitDelivery(waiting);
       }
+      assertThat(linesOfStranger).as("the trace of another user").noneMatch(Way::isEvent);
     }
 
     void checkCalls() {
