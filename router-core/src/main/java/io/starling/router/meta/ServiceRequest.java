@@ -83,7 +83,7 @@ final class ServiceRequest implements ServiceCall {
       return WampUris.INVALID_URI;
     }
     Uri refusal = rules.refusal(caller, action, uri, MatchPolicy.EXACT);
-    if (refusal != null && caller.loop().isObserved(realm())) {
+    if (refusal != null && action == Action.CALL && caller.loop().isObserved(realm())) {
       // The service's own error has the service's URI, which a trace of this URI does not match.
       Call refused = new Call(requestId, options, uri, Payload.EMPTY);
       caller

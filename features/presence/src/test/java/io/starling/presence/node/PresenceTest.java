@@ -194,6 +194,31 @@ class PresenceTest {
   }
 
   @Test
+  void aRefusedJoinIsTracedAsOneCall() {
+    WampClient mallory = user(a, "mallory");
+    List<Map<?, ?>> lines = new CopyOnWriteArrayList<>();
+    AtomicBoolean isRunning = new AtomicBoolean();
+    var trace =
+        a.administrator()
+            .call(
+                CallRequest.to("starling.trace")
+                    .withKwargs(Map.of("uri", "starling.presence.*", "user", "mallory"))
+                    .withProgress(
+                        part -> {
+                          part.args().forEach(line -> lines.add((Map<?, ?>) line));
+                          isRunning.set(true);
+                        }));
+    await().untilTrue(isRunning);
+
+    assertThat(TestNode.outcome(mallory, "starling.presence.join", "chat.traced"))
+        .startsWith("wamp.error.not_authorized");
+
+    await().until(() -> lines.stream().anyMatch(line -> "ERROR".equals(line.get("type"))));
+    trace.cancel(true);
+    assertThat(lines).allMatch(line -> "starling.presence.join".equals(line.get("uri")));
+  }
+
+  @Test
   void aWideWampGrantRevealsNothing() throws Exception {
     WampClient mallory = user(a, "mallory");
     List<String> overheard = new CopyOnWriteArrayList<>();
