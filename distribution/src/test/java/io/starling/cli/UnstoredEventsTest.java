@@ -104,6 +104,20 @@ class UnstoredEventsTest extends NodeCommands {
     assertThat(done("alarm", "list")).doesNotContain("durable_data_lost");
   }
 
+  @Test
+  void aConsumerOfAnotherTopicDoesNotHideAUserOfTheSameName() {
+    done("history", "set", "realm1", TOPIC, "--durable");
+    done("consumer", "create", "realm1", "billing", TOPIC, "com.bill");
+    String[] why = {
+      "why", "event", "--realm=realm1", "com.prices", "--from=anonymous", "--to=billing"
+    };
+    assertThat(run(why).out()).contains("consumer billing reads " + TOPIC);
+
+    done("user", "add", "realm1", "billing");
+
+    assertThat(run(why).out()).contains("billing has no open session").doesNotContain("consumer");
+  }
+
   /** A webhook pauses itself if it runs as any other user. */
   @Test
   void theRemedyForAWebhooksSkipsAsksForAnAdministrator() {

@@ -55,11 +55,14 @@ record WhyEvent(
     if (!Boolean.TRUE.equals(found.get("is_open"))) {
       report.require(Check.fails("topic", Fate.INVALID_URI.text(), Fate.INVALID_URI));
     }
-    List<Queue> queues = features.queues(realm().uri(), topic, subscriber, receivers);
+    List<?> open = found.get("sessions") instanceof List<?> all ? all : List.of();
+    boolean isUser = access.knows(subscriber) || !open.isEmpty();
+    List<Queue> queues =
+        features.queues(realm().uri(), topic, subscriber, receivers).stream()
+            .filter(queue -> !isUser || !isUnrelated(queue))
+            .toList();
     List<?> sessions =
-        found.get("sessions") instanceof List<?> all
-            ? all.stream().filter(session -> !isExplainedBy(queues, (Map<?, ?>) session)).toList()
-            : List.of();
+        open.stream().filter(session -> !isExplainedBy(queues, (Map<?, ?>) session)).toList();
     if (queues.isEmpty()
         && !sessions.isEmpty()
         && sessions.stream().noneMatch(WhyEvent::isSubscribed)) {
@@ -96,6 +99,11 @@ record WhyEvent(
     }
     noteHistory();
     return arrival;
+  }
+
+  /** Returns whether a queue belongs to no user, and reads another topic. */
+  private static boolean isUnrelated(Queue queue) {
+    return queue.user() == null && queue.check().cause() == Fate.NO_SUBSCRIPTION;
   }
 
   /**
