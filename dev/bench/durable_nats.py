@@ -10,7 +10,7 @@ import subprocess
 import tempfile
 import time
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
 from durable_load import PAYLOAD_BYTES, Cost, measure, pump
 
@@ -18,6 +18,14 @@ COMMAND = os.environ.get('NATS_SERVER', 'nats-server')
 SYNCS_ALWAYS_SINCE = (2, 10)
 STARTUP_SECONDS = 60
 POLL_SECONDS = 0.2
+
+
+class Server(NamedTuple):
+    name: str
+    port: int
+    websocket_url: str
+    """In the load generator's syntax."""
+    pid: int
 
 
 def free_port() -> int:
@@ -29,19 +37,27 @@ def free_port() -> int:
 @contextlib.contextmanager
 def servers(count: int, settings: dict[str, str]) -> Iterator[tuple[int, list[int]]]:
     """Yields the first server's client port, and the process ids."""
+    with cluster(count, settings) as members:
+        yield members[0].port, [server.pid for server in members]
+
+
+@contextlib.contextmanager
+def cluster(count: int, settings: dict[str, str]) -> Iterator[list[Server]]:
     ports, routes = [free_port() for _ in range(count)], [f'127.0.0.1:{free_port()}' for _ in range(count)]
     with tempfile.TemporaryDirectory(prefix='starling-nats-') as folder, contextlib.ExitStack() as stack:
-        pids = []
+        members = []
         for number, port in enumerate(ports):
             config: dict[str, Any] = {'server_name': f'n{number}', 'listen': f'127.0.0.1:{port}', 'jetstream': {'store_dir': f'{folder}/{number}', **settings}}
+            websocket = f'127.0.0.1:{free_port()}'
+            config['websocket'] = {'listen': websocket, 'no_tls': True}
             if count > 1:
                 config['cluster'] = {'name': 'bench', 'listen': routes[number], 'routes': [f'nats://{route}' for route in routes]}
             file = pathlib.Path(folder, f'{number}.conf')
             file.write_text(json.dumps(config, indent=1), encoding='utf-8')
             process = stack.enter_context(subprocess.Popen([COMMAND, '-c', str(file)], stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
             stack.callback(process.kill)
-            pids.append(process.pid)
-        yield ports[0], pids
+            members.append(Server(config['server_name'], port, f'nats-ws://{websocket}', process.pid))
+        yield members
 
 
 def connect(port: int, timeout: float) -> socket.socket:
@@ -93,6 +109,14 @@ def create_stream(port: int, replicas: int, subjects: str = 'orders', **settings
             if time.monotonic() > deadline:
                 raise
             time.sleep(POLL_SECONDS)
+
+
+def stream_holders(port: int) -> list[str]:
+    """Returns the names of the servers that store the stream, starting with its leader."""
+    with connect(port, STARTUP_SECONDS) as connection, connection.makefile('rb') as lines:
+        connection.sendall(request('$JS.API.STREAM.INFO.ORDERS', ''))
+        group = json.loads(next(line for line in lines if line.startswith(b'{')))['cluster']
+        return [group['leader'], *(replica['name'] for replica in group['replicas'])]
 
 
 def version() -> str:

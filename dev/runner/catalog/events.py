@@ -31,8 +31,8 @@ TOOLS: list[Tool] = [
         'bench/history_pages.py', 'CPU time of a wildcard page of a large history, compared with JetStream',
         Smallest('cluster-benchmarks', '1000 1', minutes=0.5, needs=[NODE, LIBRARIES, NATS])),
     Script(
-        'bench/durable_rooms.py', 'CPU time of chat rooms on ordinary, durable and followed topics, on three nodes',
-        Smallest('cluster-benchmarks', '--seconds 1 --warm-up 1 --subscribers 200', minutes=2, needs=[NODE, LIBRARIES, GENERATOR])),
+        'bench/durable_rooms.py', 'CPU time of chat rooms on ordinary, durable and followed topics, compared with JetStream',
+        Smallest('cluster-benchmarks', '--seconds 1 --warm-up 1 --subscribers 200', minutes=3, needs=[NODE, LIBRARIES, GENERATOR, NATS])),
     Script(
         'scripts/dead-letters', 'Dead letters and delayed events of a consumer, through failovers',
         Smallest('node-trials', '--orders 210 --delayed 1000', minutes=3, needs=[NODE, LIBRARIES]), needs_jdk=True),

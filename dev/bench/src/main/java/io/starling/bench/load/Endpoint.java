@@ -7,12 +7,13 @@ import picocli.CommandLine.TypeConversionException;
 /** A server's URL. */
 record Endpoint(Protocol protocol, boolean tls, InetSocketAddress address, String path) {
 
-  static final String SYNTAX = "SCHEME://HOST:PORT[/PATH] with rs, rss, ws, wss or nats";
+  static final String SYNTAX = "SCHEME://HOST:PORT[/PATH] with rs, rss, ws, wss, nats or nats-ws";
 
   enum Protocol {
     RAW_SOCKET,
     WEBSOCKET,
-    NATS
+    NATS,
+    NATS_WEBSOCKET
   }
 
   static Endpoint parse(String url) {
@@ -25,6 +26,7 @@ record Endpoint(Protocol protocol, boolean tls, InetSocketAddress address, Strin
           case "rs", "rss" -> Protocol.RAW_SOCKET;
           case "ws", "wss" -> Protocol.WEBSOCKET;
           case "nats" -> Protocol.NATS;
+          case "nats-ws" -> Protocol.NATS_WEBSOCKET;
           default -> throw new TypeConversionException("expected " + SYNTAX);
         };
     boolean tls = uri.getScheme().equals("rss") || uri.getScheme().equals("wss");

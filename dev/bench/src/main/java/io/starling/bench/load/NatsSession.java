@@ -5,13 +5,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 
 /**
  * A client of NATS. A call is a message with a reply subject. NATS confirms no subscription, so
  * each setup request is followed by a PING, and its PONG is the confirmation.
+ *
+ * <p>Acknowledgements and positions need a JetStream stream that stores the topics. Publications
+ * have no deduplication ids, because Starling deduplicates no anonymous ones.
  */
-final class NatsSession extends Client {
+class NatsSession extends Client {
 
   private static final AtomicInteger INBOXES = new AtomicInteger();
   private static final int INBOX_SUBSCRIPTION = 9_000_001;
@@ -23,8 +25,16 @@ final class NatsSession extends Client {
       "CONNECT"
           + " {\"verbose\":false,\"pedantic\":false,\"protocol\":1,\"user\":\"USER\",\"pass\":\"USER\"}";
 
+  /** Like an ordered consumer, but without the cost of flow control and heartbeats. */
+  private static final String CONSUMER =
+      """
+      {"stream_name":"STREAM","config":{"filter_subject":"TOPIC","deliver_subject":"INBOX",\
+      "deliver_policy":"new","ack_policy":"none","mem_storage":true,"num_replicas":1}}\
+      """;
+
   /** The prebuilt parts of a workload's messages. */
-  private static final class Messages {
+  static final class Messages {
+    final SessionOptions options;
     final String connect;
     final List<String> procedures;
     final List<String> topics;
@@ -33,12 +43,14 @@ final class NatsSession extends Client {
     final byte[] lengthAndPayload;
     final int[] stampDistances;
 
-    Messages(Workload workload, String user) {
-      connect = CONNECT.replace("USER", user);
+    Messages(Workload workload, SessionOptions options) {
+      this.options = options;
+      connect = CONNECT.replace("USER", options.realm);
       procedures = workload.procedures().toList();
       topics = workload.topics().toList();
       call = workload.procedures().map(subject -> Bytes.of("PUB " + subject + " ")).toList();
-      publish = workload.topics().map(subject -> Bytes.of("PUB " + subject)).toList();
+      String beforeReply = options.acknowledge ? " " : "";
+      publish = workload.topics().map(subject -> Bytes.of("PUB " + subject + beforeReply)).toList();
       lengthAndPayload =
           Bytes.of(" " + workload.payloadBytes() + "\r\n" + workload.payload() + "\r\n");
       stampDistances = Stamp.distancesIn(lengthAndPayload);
@@ -53,14 +65,9 @@ final class NatsSession extends Client {
   private boolean inboxSubscribed;
   private boolean isCallee;
 
-  private NatsSession(Loop loop, Channel channel, Messages messages) {
+  NatsSession(Loop loop, Channel channel, Messages messages) {
     super(loop, channel);
     this.messages = messages;
-  }
-
-  static BiFunction<Loop, Channel, Client> factory(Workload workload, String user) {
-    Messages messages = new Messages(workload, user);
-    return (loop, channel) -> new NatsSession(loop, channel, messages);
   }
 
   @Override
@@ -77,7 +84,18 @@ final class NatsSession extends Client {
 
   @Override
   CompletableFuture<Long> subscribe(int topic) {
-    return subscribeTo(messages.topics.get(topic));
+    String subject = messages.topics.get(topic);
+    return messages.options.positions ? consume(subject) : subscribeTo(subject);
+  }
+
+  private CompletableFuture<Long> consume(String subject) {
+    String stream = messages.options.stream;
+    String target = "events" + inbox + nextRequest();
+    String consumer =
+        CONSUMER.replace("STREAM", stream).replace("TOPIC", subject).replace("INBOX", target);
+    byte[] start = Bytes.of("PUB $JS.API.CONSUMER.CREATE." + stream + " ");
+    byte[] end = Bytes.of(" " + consumer.length() + "\r\n" + consumer + "\r\n");
+    return subscribeTo(target).thenCompose(_ -> replyTo(request(start, end)));
   }
 
   /** The request id is also the subscription's id. */
@@ -89,22 +107,28 @@ final class NatsSession extends Client {
 
   @Override
   long call(int procedure) {
+    return request(messages.call.get(procedure), messages.lengthAndPayload);
+  }
+
+  /** Sends a message with a reply subject between its two parts, and returns the request id. */
+  private long request(byte[] start, byte[] end) {
     if (!inboxSubscribed) {
       inboxSubscribed = true;
       send("SUB " + inbox + "* " + INBOX_SUBSCRIPTION);
     }
     long request = nextRequest();
     int length = Bytes.putDecimal(replySubject, inbox.length(), request);
-    out()
-        .writeBytes(messages.call.get(procedure))
-        .writeBytes(replySubject, 0, length)
-        .writeBytes(messages.lengthAndPayload);
+    out().writeBytes(start).writeBytes(replySubject, 0, length).writeBytes(end);
     return request;
   }
 
   @Override
   void publish(int topic, long stamp) {
-    out().writeBytes(messages.publish.get(topic)).writeBytes(messages.lengthAndPayload);
+    if (messages.options.acknowledge) {
+      request(messages.publish.get(topic), messages.lengthAndPayload);
+    } else {
+      out().writeBytes(messages.publish.get(topic)).writeBytes(messages.lengthAndPayload);
+    }
     for (int distance : messages.stampDistances) {
       Stamp.write(stamp, out(), distance);
     }
@@ -154,10 +178,19 @@ final class NatsSession extends Client {
           .writeBytes(bytes, reply, replyEnd - reply)
           .writeBytes(messages.lengthAndPayload);
     } else if (bytes[subject] == '_') { // Only the inbox starts with an underscore.
+      if (messages.options.acknowledge) {
+        checkJetStreamReply(Bytes.text(bytes, payload, payloadEnd));
+      }
       answered(Bytes.decimalBefore(bytes, subjectEnd));
     } else {
       listener().event(Stamp.read(bytes, payload, payloadEnd));
     }
     return payloadEnd + CRLF_BYTES;
+  }
+
+  private static void checkJetStreamReply(String reply) {
+    if (reply.contains("\"error\"")) {
+      throw new IllegalStateException("the server sent " + reply);
+    }
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The behavior of real clients that WAMP sessions can add to the bare protocol. */
+/** The behavior of real clients that sessions can add to the bare protocol. */
 final class SessionOptions {
 
   /** A user, and their password or token. Neither needs escapes in JSON. */
@@ -36,8 +36,13 @@ final class SessionOptions {
       description = "Publishes with acknowledgements and deduplication ids.")
   boolean acknowledge;
 
-  @Option(names = "--positions", description = "Subscribes with x_after.")
+  @Option(
+      names = "--positions",
+      description = "Subscribes with x_after, or with a JetStream consumer.")
   boolean positions;
+
+  @Option(names = "--stream", description = "The JetStream stream for --positions.")
+  String stream = "ORDERS";
 
   @Option(names = "--passthru", description = "Sends WAMP calls and results as passthru payloads.")
   boolean passthru;

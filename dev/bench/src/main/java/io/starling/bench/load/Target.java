@@ -19,7 +19,14 @@ record Target(Endpoint endpoint, BiFunction<Loop, Channel, Client> clients) {
               WampSession.factory(
                   WebSocketFraming.forWamp(endpoint, serializer),
                   new WampMessages(serializer, workload, options));
-          case NATS -> NatsSession.factory(workload, options.realm);
+          case NATS -> {
+            var messages = new NatsSession.Messages(workload, options);
+            yield (loop, channel) -> new NatsSession(loop, channel, messages);
+          }
+          case NATS_WEBSOCKET -> {
+            var messages = new NatsSession.Messages(workload, options);
+            yield (loop, channel) -> new NatsWebSocket(loop, channel, messages, endpoint);
+          }
         });
   }
 }
