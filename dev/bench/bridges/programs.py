@@ -12,7 +12,10 @@ from harness.cpu import JAVA_OPTION
 from harness.node import COMMAND
 from harness.toolchain import jdk
 
-OPTIONS = [JAVA_OPTION, '-Xms512m', '-XX:+UseCompactObjectHeaders', '--enable-native-access=ALL-UNNAMED', '-Dio.netty.leakDetection.level=disabled']
+OPTIONS = [
+    JAVA_OPTION, '-Xms512m', '-XX:+AlwaysPreTouch', '-XX:+UseCompactObjectHeaders', '--enable-native-access=ALL-UNNAMED',
+    '-Dio.netty.leakDetection.level=disabled',
+]
 
 
 class JavaProgram:
