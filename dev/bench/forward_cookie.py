@@ -55,25 +55,37 @@ def start(machine: Machine, upstream: str) -> tuple[Node, str]:
     return node, '; '.join(cookie for cookie in cookies if '-starling-' in cookie)
 
 
-def fetch(machine: Machine, url: str, cookies: str, expected: bytes) -> Callable[[], bytes]:
-    target = urlsplit(url)
-    message = f'GET {target.path} HTTP/1.1\r\nHost: {target.netloc}\r\n{HEADERS}Cookie: {cookies}\r\n\r\n'.encode()
-    streams = [machine.enter_context(Stream((target.hostname, target.port))) for _ in range(CONNECTIONS)]
+class Browser:
+    """The connections to one server."""
 
-    def request() -> bytes:
-        for stream in streams:
-            stream.write(message)
-        for stream in streams:
-            response: bytes = read_response(stream)[2]
-            assert response == expected, response[:300]
-        return response
-    return request
+    def __init__(self) -> None:
+        self.streams: list[Stream] = []
+
+    def close(self) -> None:
+        """Servers close a connection that is idle while the other cases run."""
+        while self.streams:
+            self.streams.pop().close()
+
+    def fetch(self, url: str, cookies: str, expected: bytes) -> Callable[[], bytes]:
+        target = urlsplit(url)
+        message = f'GET {target.path} HTTP/1.1\r\nHost: {target.netloc}\r\n{HEADERS}Cookie: {cookies}\r\n\r\n'.encode()
+
+        def request() -> bytes:
+            self.streams = self.streams or [Stream((target.hostname, target.port)) for _ in range(CONNECTIONS)]
+            for stream in self.streams:
+                stream.write(message)
+            for stream in self.streams:
+                response: bytes = read_response(stream)[2]
+                assert response == expected, response[:300]
+            return response
+        return request
 
 
 def main(options: argparse.Namespace) -> None:
     with Machine() as machine:
         upstream, proxy, proxy_pid = start_proxy(machine)
         node, login = start(machine, upstream)
+        browser = Browser()
         base = f"http://{node.ready['listeners']['http']}/bench"
         print('| response, bytes | other cookies | with a login, µs | without, µs | nginx, µs | login / without | login / nginx |\n' + '|--:' * 7 + '|')
         for count in options.records:
@@ -82,12 +94,12 @@ def main(options: argparse.Namespace) -> None:
             for number in options.cookies:
                 others = '; '.join(f'setting{n}={n:040}' for n in range(number))
                 cases = {
-                    'login': Case(node.pid, fetch(machine, f'{base}/oidc/{name}', f'{others}; {login}', payload)),
-                    'open': Case(node.pid, fetch(machine, f'{base}/open/{name}', others, payload)),
-                    'nginx': Case(proxy_pid, fetch(machine, f'{proxy}/{name}', f'{others}; {login}', payload)),
+                    'login': Case(node.pid, browser.fetch(f'{base}/oidc/{name}', f'{others}; {login}', payload)),
+                    'open': Case(node.pid, browser.fetch(f'{base}/open/{name}', others, payload)),
+                    'nginx': Case(proxy_pid, browser.fetch(f'{proxy}/{name}', f'{others}; {login}', payload)),
                 }
                 bursts = max(1, int(options.megabytes * 1e6 / (len(payload) + OVERHEAD) / CONNECTIONS))
-                cost, without, nginx = (micros / CONNECTIONS for micros in measure(cases, node, bursts).values())
+                cost, without, nginx = (micros / CONNECTIONS for micros in measure(cases, node, bursts, browser.close).values())
                 print(f'| {len(payload):,} | {number} | {cost:.0f} | {without:.0f} | {nginx:.0f} | {cost / without:.2f} | {cost / nginx:.2f} |', flush=True)
 
 
