@@ -75,6 +75,9 @@ TOOLS: list[Tool] = [
         'bench/rabbitmq_bridge.py', 'CPU time per message through the RabbitMQ bridge, compared with a Java program',
         Smallest('feature-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, LIBRARIES, RABBITMQ]), needs_jdk=True),
     Script(
+        'bench/postgres_outbox.py', 'CPU time per row through the PostgreSQL outbox, compared with a Java loop',
+        Smallest('feature-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, program('/usr/sbin/pgbouncer')]), needs_jdk=True),
+    Script(
         'scripts/kafka-trial', 'The Kafka bridge under load, outages and takeovers',
         Smallest('protocol-trials', 'load 10000', minutes=4, needs=[NODE, KAFKA]), needs_jdk=True),
     Script(
