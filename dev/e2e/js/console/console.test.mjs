@@ -185,7 +185,7 @@ step('a login that another node has refused is listed with its reason', async ()
   await night.choose('Refused logins');
   await night.sees(MARKUP);
   await inspect(night, 'logins');
-  await night.fill({ 'User or address': 'ROOT' });
+  await night.fill({ ...(isTenant ? {} : { Realm: 'all realms' }), 'User or address': 'ROOT' });
   await night.main.getByText(MARKUP).waitFor({ state: 'detached' });
   await night.sees(isTenant ? /^No / : 'no such user'); // The stranger has tried the master realm.
 });
