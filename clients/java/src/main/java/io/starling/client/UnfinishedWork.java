@@ -11,11 +11,11 @@ final class UnfinishedWork {
 
   private static final int SWEEP_MIN = 64;
 
-  /** Also holds finished work until the next sweep, which is cheaper than a callback for each. */
+  /** Also holds finished work until the next sweep, which is cheaper than a hash set. */
   private final Queue<CompletableFuture<?>> added = new ArrayDeque<>();
 
   private int sweepAt = SWEEP_MIN;
-  private @Nullable Runnable onProgress;
+  private volatile Runnable onProgress = () -> {};
 
   synchronized void add(CompletableFuture<?> work) {
     if (added.size() >= sweepAt) {
@@ -23,13 +23,8 @@ final class UnfinishedWork {
       sweepAt = Math.max(SWEEP_MIN, 2 * added.size());
     }
     added.add(work);
-    if (onProgress != null) {
-      watch(work, onProgress);
-    }
-  }
-
-  private static void watch(CompletableFuture<?> work, Runnable listener) {
-    CompletableFuture<?> ignored = work.whenComplete((result, failure) -> listener.run());
+    // The first callback runs last, so the application's callbacks can still add work.
+    CompletableFuture<?> ignored = work.whenComplete((result, failure) -> onProgress.run());
   }
 
   /**
@@ -38,10 +33,7 @@ final class UnfinishedWork {
    * @param closer the lane of the handler that closes the client, which must not wait for itself
    */
   void await(List<Subscription> subscriptions, @Nullable Lane closer, Runnable listener) {
-    synchronized (this) {
-      onProgress = listener;
-      List.copyOf(added).forEach(work -> watch(work, listener));
-    }
+    onProgress = listener;
     for (Subscription subscription : subscriptions) {
       Lane lane = subscription.lane();
       if (lane != closer && !lane.isIdle()) {

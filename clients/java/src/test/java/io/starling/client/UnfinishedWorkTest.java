@@ -28,4 +28,18 @@ class UnfinishedWorkTest {
 
     assertThat(reports).containsExactly(false, true);
   }
+
+  @Test
+  void aPublicationThatACallbackStartsIsAwaitedToo() {
+    UnfinishedWork work = new UnfinishedWork();
+    CompletableFuture<String> first = new CompletableFuture<>();
+    List<Boolean> reports = new ArrayList<>();
+    work.add(first);
+    CompletableFuture<?> ignored = first.thenRun(() -> work.add(new CompletableFuture<>()));
+    work.await(List.of(), null, () -> reports.add(work.isFinished()));
+
+    first.complete("sent");
+
+    assertThat(reports).containsExactly(false);
+  }
 }
