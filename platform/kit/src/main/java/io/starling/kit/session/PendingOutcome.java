@@ -203,6 +203,7 @@ record PendingOutcome(
   }
 
   private static PayloadReader readerFor(Payload payload) {
-    return new PayloadReader(Serializers.nestingOf(payload.size()));
+    // The size of a deferred payload does not include the list around its argument.
+    return new PayloadReader(Serializers.nestingOf(payload.size() + 1));
   }
 }
