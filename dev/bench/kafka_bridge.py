@@ -6,7 +6,7 @@ wait for Kafka. From Kafka, both commit records after their events are published
 
 from bridges.brokers import incoming, outgoing
 from bridges.clients import REALM
-from bridges.comparison import compare, measured_node, parse_options
+from bridges.comparison import compare, measured_node, parse_options, raw_socket_url
 from bridges.programs import JavaProgram
 from harness import kafka_broker
 
@@ -26,7 +26,7 @@ if __name__ == '__main__':
         kafka_broker.running() as address,
         JavaProgram('KafkaProgram.java', 'kafka', address) as load,
         measured_node(kafka__clients__default__brokers=address) as node,
-        JavaProgram('KafkaProgram.java', 'kafka', address, node.url) as baseline,
+        JavaProgram('KafkaProgram.java', 'kafka', address, raw_socket_url(node)) as baseline,
     ):
         node.call('kafka.load', RULES)
         compare(node, baseline, [

@@ -13,7 +13,7 @@ from collections.abc import Callable
 
 from bridges.brokers import incoming
 from bridges.clients import REALM
-from bridges.comparison import Route, compare, measured_node, parse_options
+from bridges.comparison import Route, compare, measured_node, parse_options, raw_socket_url
 from bridges.orders import BURSTS, Burst
 from bridges.programs import JavaProgram
 from e2e.postgres.database import PASSWORD, Database
@@ -63,7 +63,7 @@ def measure(database: Database, options: argparse.Namespace) -> None:
             postgres__connections__default__url=f'{database.url}?application_name=bridged', postgres__connections__default__max_age='1d',
             limits__outbound_soft='64MiB', limits__outbound_hard='128MiB') as node,
         JavaProgram('PostgresProgram.java', 'postgres', jdbc) as load,
-        JavaProgram('PostgresProgram.java', 'postgres', f'{jdbc}&ApplicationName=plain', node.url) as baseline,
+        JavaProgram('PostgresProgram.java', 'postgres', f'{jdbc}&ApplicationName=plain', raw_socket_url(node)) as baseline,
     ):
         node.call('postgres.load', {'name': 'bench', 'realm': REALM, 'table': 'bridged'})
         until(lambda: node.call('postgres.status')[0]['state'] == 'idle', 'the outbox is connected')

@@ -6,7 +6,7 @@ RabbitMQ, both prefetch 500 messages, and acknowledge them after their events ar
 
 from bridges.brokers import incoming, outgoing
 from bridges.clients import REALM
-from bridges.comparison import compare, measured_node, parse_options
+from bridges.comparison import compare, measured_node, parse_options, raw_socket_url
 from bridges.programs import JavaProgram
 from e2e.rabbitmq.broker import Broker
 from harness.polling import until
@@ -23,7 +23,7 @@ if __name__ == '__main__':
         Broker() as broker,
         measured_node(rabbitmq__connections__default__urls=broker.url) as node,
         JavaProgram('RabbitProgram.java', 'rabbitmq', broker.port) as load,
-        JavaProgram('RabbitProgram.java', 'rabbitmq', broker.port, node.url) as baseline,
+        JavaProgram('RabbitProgram.java', 'rabbitmq', broker.port, raw_socket_url(node)) as baseline,
     ):
         node.call('rabbitmq.load', RULE)
         until(lambda: node.call('rabbitmq.status')[0]['state'] == 'idle', 'the rule is connected')

@@ -11,7 +11,7 @@ import socketserver
 import threading
 
 from bridges.clients import REALM, TopicClient
-from bridges.comparison import Route, compare, measured_node, parse_options
+from bridges.comparison import Route, compare, measured_node, parse_options, raw_socket_url
 from bridges.orders import Burst
 from bridges.programs import JavaProgram
 from harness.admin import DEADLINE
@@ -48,7 +48,7 @@ def main() -> None:
         url = f'http://127.0.0.1:{server.server_address[1]}/hooks'
         key = node.call('webhook.add', REALM, {'name': 'orders', 'topic': 'durable.hooked', 'url': url})['keys'][0].removeprefix('whsec_')
         hooked, plain = TopicClient(node, 'durable.hooked'), TopicClient(node, 'durable.plain')
-        with JavaProgram('WebhookProgram.java', 'none', node.url, url, key) as baseline:
+        with JavaProgram('WebhookProgram.java', 'none', raw_socket_url(node), url, key) as baseline:
             compare(node, baseline, [Route('webhook', lambda burst: deliver(hooked, key, burst), lambda burst: deliver(plain, key, burst))], options)
 
 

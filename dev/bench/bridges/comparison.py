@@ -48,6 +48,11 @@ def measured_node(**settings: object) -> AdministeredNode:
     return node
 
 
+def raw_socket_url(node: Node) -> str:
+    """Returns the URL that costs a baseline the least."""
+    return f"rs://{node.ready['listeners']['raw-tcp']}"
+
+
 def compare(node: Node, program: JavaProgram, routes: Iterable[Route], options: argparse.Namespace) -> None:
     def seconds(move: Callable[[Burst], None], burst: Burst, *pids: int) -> list[float]:
         before = [seconds_without_compiler(pid) for pid in pids]
