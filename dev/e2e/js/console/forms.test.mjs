@@ -176,7 +176,7 @@ longStep('described procedures and subscribers have further pages', async () => 
   await until('the matches are shown', async () => (await night.rows()).length === 10);
 
   let id;
-  for (const _ of numbers(51)) {
+  for (let i = 0; i < 51; i++) {
     ({ id } = await (await join(a, 'web')).session.subscribe('com.shop.news', () => {}));
   }
   await night.go(`realms/${REALM}/subscriptions/${id}`);
