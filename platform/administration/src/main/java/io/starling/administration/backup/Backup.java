@@ -281,12 +281,12 @@ public record Backup(
   /** Parses a file; throws {@link IllegalArgumentException} for invalid content. */
   @FunctionalInterface
   private interface Reading<T> {
-    T of(InputStream in) throws IOException;
+    T of(BackupLines.Reader in) throws IOException;
   }
 
   private static <T> T open(Path file, Reading<T> reading) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      return reading.of(in);
+      return reading.of(new BackupLines.Reader(in, Files.size(file)));
     } catch (EOFException e) {
       throw new IOException(file + " is truncated", e);
     } catch (ProtocolViolation | ClassCastException | IllegalArgumentException e) {
@@ -295,9 +295,8 @@ public record Backup(
   }
 
   private static Map<String, Object> read(
-      InputStream from, ValueCodec codec, Consumer<Value> values, EventArchive.Sink events)
+      BackupLines.Reader in, ValueCodec codec, Consumer<Value> values, EventArchive.Sink events)
       throws IOException {
-    BackupLines.Reader in = new BackupLines.Reader(from);
     Map<String, Object> head = Objects.requireNonNullElse(in.next(), Map.of());
     require(FORMAT.equals(head.get("format")), "it is not a backup");
     require(

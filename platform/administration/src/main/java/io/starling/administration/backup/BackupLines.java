@@ -58,10 +58,12 @@ final class BackupLines {
   static final class Reader {
     private final MessageDigest digest = Hashes.sha256();
     private final DataInputStream in;
+    private final long fileSize;
     private long count = -1; // The head is not counted.
 
-    Reader(InputStream from) {
+    Reader(InputStream from, long fileSize) {
       this.in = new DataInputStream(from);
+      this.fileSize = fileSize;
     }
 
     /**
@@ -72,10 +74,11 @@ final class BackupLines {
     @Nullable Map<String, Object> next() throws IOException {
       int length = in.readInt();
       require(length > 0 && length <= LENGTH_MAX, "a length field is invalid");
-      byte[] bytes = in.readNBytes(length);
-      if (bytes.length < length) {
-        throw new EOFException();
+      if (length > fileSize) {
+        throw new EOFException(); // Before a damaged length can fill the heap.
       }
+      byte[] bytes = new byte[length];
+      in.readFully(bytes);
       Map<String, Object> dict = Dicts.read(SerializerFormat.CBOR, bytes);
       if (dict.containsKey("sha256")) {
         require(Long.valueOf(count).equals(dict.get("entries")), "entries are missing");
