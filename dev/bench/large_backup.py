@@ -1,7 +1,7 @@
 """Checks that a backup and its restore need constant memory: dev/run large-backup [MEBIBYTES]
 
 A node with 96 MiB of heap backs up MEBIBYTES (1024) of events, a command with 32 MiB loads them, and a new node must deliver all of them.
-The command's CPU time, with its JIT compiler, is compared with that of copying the file while hashing it with SHA-256.
+The command also runs with its default heap. Its CPU time, with the JIT compiler, is compared with that of a copy with SHA-256.
 """
 
 import hashlib
@@ -31,9 +31,12 @@ def copy_seconds(file: pathlib.Path) -> float:
     return time.process_time() - start
 
 
-def ended_commands_seconds() -> float:
-    times = os.times()
-    return times.children_user + times.children_system
+def load_seconds(file: pathlib.Path, data: pathlib.Path, java_options: str) -> float:
+    """Loads a backup, and returns the command's CPU time."""
+    before = os.times()
+    run_command('backup', 'load', file, '--data-dir', data, deadline=DEADLINE, env={**os.environ, 'STARLING_JAVA_OPTS': java_options}, check=True)
+    after = os.times()
+    return after.children_user + after.children_system - before.children_user - before.children_system
 
 
 def main(mebibytes: int) -> None:
@@ -48,12 +51,10 @@ def main(mebibytes: int) -> None:
         reply = root.receive(DEADLINE)
         assert reply[0] == RESULT, reply
         backup = source.node.data / 'backups/all'
-        before = ended_commands_seconds()
-        run_command(
-            'backup', 'load', backup, '--data-dir', target.node.data,
-            deadline=DEADLINE, env={**os.environ, 'STARLING_JAVA_OPTS': '-Xmx32m -XX:+UseSerialGC'}, check=True)
-        load, copy = ended_commands_seconds() - before, min(copy_seconds(backup) for _ in range(3))
-        print(f'CPU time of backup load: {load:.2f} s; of a copy with SHA-256: {copy:.2f} s; ratio: {load / copy:.1f}')
+        usual = load_seconds(backup, backup.with_name('loaded'), '')
+        small = load_seconds(backup, target.node.data, '-Xmx32m')
+        copy = min(copy_seconds(backup) for _ in range(3))
+        print(f'a copy with SHA-256: {copy:.2f} s; backup load: {usual / copy:.1f} times that, and {small / copy:.1f} times with 32 MiB of heap')
     with target.node:
         print(f'the restored node has delivered all {read_back(target, ORDERS, events):,} events')
 
