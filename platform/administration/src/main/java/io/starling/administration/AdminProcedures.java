@@ -7,7 +7,6 @@ import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
 import io.starling.administration.backup.CombinedArchive;
 import io.starling.administration.backup.EventArchive;
-import io.starling.router.port.Access;
 import io.starling.router.port.GrantRule;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Origin;
@@ -632,10 +631,13 @@ public final class AdminProcedures implements Services {
       Uri uri = Uri.of(OURS + procedure.name());
       checkPermission(procedure, uri, own, call);
       Question question = new Question(Permission.CALL, uri, MatchPolicy.EXACT);
-      return procedure.scope() != Scope.OWN
-          || (context.mayForOthers(call)
-              && Subjects.decide(own, protection, call.principal().rights(), question)
-                  != Access.DENY);
+      if (procedure.scope() != Scope.OWN) {
+        return true;
+      }
+      return switch (Subjects.decide(own, protection, call.principal().rights(), question)) {
+        case ALLOW, ASK -> context.mayForOthers(call); // An authorizer decides at the call.
+        case DENY -> false;
+      };
     } catch (AdminException _) {
       return false;
     }
