@@ -206,6 +206,7 @@ class ConventionsTest {
             // The node keeps or reports a fixed number of entries.
             "alarm.history",
             "contract.violation.list",
+            "session.denied",
             "trace",
             "webhook.attempts",
             "why.dropped",
