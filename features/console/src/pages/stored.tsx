@@ -27,7 +27,7 @@ export function StoredEvents({ realm, history }: { realm: string; history: Histo
       const content = await call('history.read', [realm, exact || history.uri], {
         match: exact ? 'exact' : history.match,
         limit: ROWS,
-        ...(since ? { after: position ?? since } : { last: ROWS, one_page: true, before: position }),
+        ...(since ? { after: position ?? since } : { last: ROWS, one_page: true, earlier_than: position }),
       })
       return {
         content,

@@ -68,7 +68,7 @@ public final class ReadProcedure {
     static End parse(String text) {
       Matcher parts = FORM.matcher(text);
       if (!parts.matches()) {
-        throw AdminException.invalid("before: expected the previous page's 'earlier'");
+        throw AdminException.invalid("earlier_than: expected the previous page's 'earlier'");
       }
       return new End(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)));
     }
@@ -111,7 +111,7 @@ public final class ReadProcedure {
             number("limit"),
             flag("wait"),
             flag("one_page"),
-            text("before"))
+            text("earlier_than"))
         .showsPayloads()
         .audited("history.read")
         .at("GET /realms/{realm}/events/{topic}");
@@ -145,9 +145,9 @@ public final class ReadProcedure {
       }
       last = Math.min(last, limit);
     }
-    String before = call.textKeyword("before");
+    String before = call.textKeyword("earlier_than");
     if (before != null && (!isOnePage || call.flagKeyword("wait"))) {
-      throw AdminException.invalid("'before' needs 'one_page', and excludes 'wait'");
+      throw AdminException.invalid("'earlier_than' needs 'one_page', and excludes 'wait'");
     }
     End end = before == null ? new End(now, 0) : End.parse(before);
     Start start = start(call, topic, last, end);

@@ -115,13 +115,13 @@ class HistoryReadTest {
       assertThat(argsOf(oldest)).containsExactly("[event 0]", "[event 1]", "[event 2]");
       assertThat(oldest.get("earlier")).isNull();
       assertThatThrownBy(() -> pageBefore(client, "yesterday"))
-          .hasMessageContaining("before: expected the previous page's 'earlier'");
+          .hasMessageContaining("earlier_than: expected the previous page's 'earlier'");
     }
   }
 
   private static Map<?, ?> pageBefore(WampClient client, Object before) {
     Map<String, Object> keywords = new HashMap<>(Map.of("last", 3, "one_page", true));
-    keywords.put("before", before);
+    keywords.put("earlier_than", before);
     CallRequest read = CallRequest.to("starling.history.read").withArgs("shop", "com.shop.back");
     return (Map<?, ?>) client.call(read.withKwargs(keywords)).join().value();
   }
