@@ -8,6 +8,7 @@ import graphql.schema.GraphQLObjectType;
 import graphql.schema.GraphQLScalarType;
 import graphql.schema.GraphQLTypeUtil;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,16 +26,19 @@ final class MemberScalars {
    */
   static @Nullable Object valueOf(ExecutionContext context, ExecutionStrategyParameters current) {
     GraphQLObjectType type = current.getExecutionStepInfo().getUnwrappedNonNullTypeAs();
-    GraphQLFieldDefinition field = type.getFieldDefinition(current.getField().getName());
+    String name = Objects.requireNonNull(current.getField()).getName();
+    GraphQLFieldDefinition field = type.getFieldDefinition(name);
     if (field != null
         && field.getAppliedDirectives().isEmpty()
         && GraphQLTypeUtil.unwrapNonNull(field.getType()) instanceof GraphQLScalarType scalar
-        && current.getSource() instanceof Map<?, ?> parent
-        && parent.get(field.getName()) instanceof Object value) {
+        && current.getSource() instanceof Map<?, ?> parent) {
+      Object value = parent.get(name);
       try {
-        return Scalars.forResults(scalar)
-            .getCoercing()
-            .serialize(value, context.getGraphQLContext(), context.getLocale());
+        return value == null
+            ? null
+            : Scalars.forResults(scalar)
+                .getCoercing()
+                .serialize(value, context.getGraphQLContext(), context.getLocale());
       } catch (CoercingSerializeException _) {
         return null;
       }
