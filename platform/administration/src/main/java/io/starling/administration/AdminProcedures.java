@@ -637,6 +637,7 @@ public final class AdminProcedures implements Services {
       return switch (Subjects.decide(own, protection, call.principal().rights(), question)) {
         case ALLOW, ASK -> context.mayForOthers(call); // An authorizer decides at the call.
         case DENY -> false;
+        case null -> false;
       };
     } catch (AdminException _) {
       return false;
