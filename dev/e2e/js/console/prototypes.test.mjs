@@ -42,7 +42,7 @@ step('inherited rules are marked, link to the prototype, and cannot be changed',
   await night.main.getByRole('button', { name: 'Revoke' }).waitFor();
 });
 
-longStep('a tenant\'s administrator assigns inherited groups, and cannot open the prototype', async () => {
+step('a tenant\'s administrator assigns inherited groups, and cannot open the prototype', async () => {
   const owen = await (await person()).logIn('owen', { realm: TENANT });
   await open(owen, 'users/ann');
   await owen.press('Edit');
