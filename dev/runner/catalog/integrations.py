@@ -55,7 +55,7 @@ TOOLS: list[Tool] = [
         Smallest('feature-benchmarks', '--records 2 --cookies 3 --megabytes 0.1', minutes=0.5, needs=[NODE, LIBRARIES, NPM, program('nginx')])),
     Script(
         'bench/webhooks.py', 'CPU time per event through a webhook, compared with a Java loop',
-        Smallest('feature-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, LIBRARIES]), needs_jdk=True),
+        Smallest('bridge-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, LIBRARIES]), needs_jdk=True),
     Script(
         'scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library',
         Smallest('protocol-trials', 'examples webhooks', minutes=5, variables='EXAMPLES=^petstore.json', needs=[NODE, NPM])),
@@ -70,13 +70,13 @@ TOOLS: list[Tool] = [
         CoveredBy('suite-network')),
     Script(
         'bench/kafka_bridge.py', 'CPU time per message through the Kafka bridge, compared with a Java program',
-        Smallest('feature-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, KAFKA]), needs_jdk=True),
+        Smallest('bridge-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, KAFKA]), needs_jdk=True),
     Script(
         'bench/rabbitmq_bridge.py', 'CPU time per message through the RabbitMQ bridge, compared with a Java program',
-        Smallest('feature-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, LIBRARIES, RABBITMQ]), needs_jdk=True),
+        Smallest('bridge-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, LIBRARIES, RABBITMQ]), needs_jdk=True),
     Script(
         'bench/postgres_outbox.py', 'CPU time per row through the PostgreSQL outbox, compared with a Java loop',
-        Smallest('feature-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, program('/usr/sbin/pgbouncer')]), needs_jdk=True),
+        Smallest('bridge-benchmarks', '--warm-up 0 --bursts 1', minutes=1, needs=[NODE, program('/usr/sbin/pgbouncer')]), needs_jdk=True),
     Script(
         'scripts/kafka-trial', 'The Kafka bridge under load, outages and takeovers',
         Smallest('protocol-trials', 'load 10000', minutes=4, needs=[NODE, KAFKA]), needs_jdk=True),
