@@ -107,7 +107,7 @@ export function PagedTable<T>({
   rows,
   ...table
 }: ComponentProps<typeof Table<T>> & {
-  /** Tells its page number in the address from those of other lists. */
+  /** Distinguishes this list's page number in the address from other lists' numbers. */
   name: string
   size: number
   filters?: unknown[]
